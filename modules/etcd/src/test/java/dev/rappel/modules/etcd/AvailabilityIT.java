@@ -16,6 +16,7 @@ import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.change.MemberModules;
@@ -98,7 +99,7 @@ final class AvailabilityIT {
         HostAccess replaced = cluster.hosts().getLast();
         assertThat(shell(replaced, REPLACED)).isZero();
         Thread.sleep(3_000); // the probe reconnects within two seconds
-        try (EtcdClient otherCluster = MemberConnector.openUncached(replaced, MemberAccess.DEFAULTS)) {
+        try (EtcdClient otherCluster = MemberConnector.openUncached(new Etcd(replaced, MemberAccess.DEFAULTS))) {
             assertThat(otherCluster.countKeys())
                     .as("writes of the probe to another cluster")
                     .isZero();

@@ -21,10 +21,9 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
@@ -89,7 +88,7 @@ final class EtcdClusterIT {
     @Test
     @Order(1)
     void every_member_is_found_on_its_host_by_its_own_configuration() throws Exception {
-        ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
+        ClusterState state = new Etcd(first(), MemberAccess.DEFAULTS).survey();
         assertThat(state.unresponsive()).isEmpty();
         assertThat(ClusterHealthCheck.findings(state)).isEmpty();
         assertThat(state.listed()).hasSize(3);
@@ -105,7 +104,7 @@ final class EtcdClusterIT {
     @Test
     @Order(2)
     void calls_without_generated_stubs_work() throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+        try (EtcdClient rpc = new Etcd(first(), MemberAccess.DEFAULTS).client()) {
             assertThat(rpc.authStatus()).isEqualTo(AuthStatus.OFF);
             rpc.downgrade(DowngradeAction.VALIDATE, "3.6", EtcdClient.CALL_TIMEOUT);
             assertThatThrownBy(() -> rpc.downgrade(DowngradeAction.VALIDATE, "3.4", EtcdClient.CALL_TIMEOUT))
@@ -129,7 +128,7 @@ final class EtcdClusterIT {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        try (EtcdClient rpc = MemberConnector.open(first(), wrong)) {
+        try (EtcdClient rpc = new Etcd(first(), wrong).client()) {
             assertThatThrownBy(rpc::status).isInstanceOfSatisfying(Failure.class, f -> {
                 assertThat(f.why()).contains("untrusted CA");
                 assertThat(f.help()).contains("cacert");
@@ -140,7 +139,7 @@ final class EtcdClusterIT {
     @Test
     @Order(4)
     void the_guard_allows_a_follower_but_not_the_leader_or_a_second_member() throws Exception {
-        ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
+        ClusterState state = new Etcd(first(), MemberAccess.DEFAULTS).survey();
         String leader = state.leader().map(MemberReport::host).orElseThrow();
         HostAccess follower = cluster.hosts().stream()
                 .filter(h -> !h.name().equals(leader))
@@ -150,17 +149,17 @@ final class EtcdClusterIT {
                 .filter(h -> !h.name().equals(leader) && !h.name().equals(follower.name()))
                 .findFirst()
                 .orElseThrow();
-        assertThat(ClusterStates.verdict(ClusterQuery.at(follower, MemberAccess.DEFAULTS), follower.name()))
+        assertThat(ClusterStates.verdict(new Etcd(follower, MemberAccess.DEFAULTS).survey(), follower.name()))
                 .isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(ClusterStates.verdict(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
         cluster.machine(third.name()).exec("systemctl stop etcd");
         try {
-            assertThat(ClusterStates.verdict(ClusterQuery.at(follower, MemberAccess.DEFAULTS), follower.name()))
+            assertThat(ClusterStates.verdict(new Etcd(follower, MemberAccess.DEFAULTS).survey(), follower.name()))
                     .isInstanceOfSatisfying(
                             GuardVerdict.Denied.class,
                             denied -> assertThat(denied.why()).contains(third.name()));
             assertThat(ClusterProblem.seen(
-                            ClusterHealthCheck.findings(ClusterQuery.at(follower, MemberAccess.DEFAULTS))))
+                            ClusterHealthCheck.findings(new Etcd(follower, MemberAccess.DEFAULTS).survey())))
                     .contains(third.name() + ": etcd is not running");
         } finally {
             cluster.machine(third.name()).exec("systemctl start etcd");
@@ -170,7 +169,7 @@ final class EtcdClusterIT {
     @Test
     @Order(5)
     void a_connection_is_valid_only_until_the_member_restarts() throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+        try (EtcdClient rpc = new Etcd(first(), MemberAccess.DEFAULTS).client()) {
             var _ = rpc.status();
             assertThat(rpc.isOriginalConnection()).isTrue();
             cluster.machine(first().name()).exec("systemctl restart etcd");
@@ -178,7 +177,7 @@ final class EtcdClusterIT {
             var _ = rpc.status();
             assertThat(rpc.isOriginalConnection()).isFalse();
         }
-        try (EtcdClient reconnected = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+        try (EtcdClient reconnected = new Etcd(first(), MemberAccess.DEFAULTS).client()) {
             var _ = reconnected.status();
             assertThat(reconnected.isOriginalConnection()).isTrue();
         }
@@ -189,7 +188,7 @@ final class EtcdClusterIT {
     @Order(6)
     void data_is_compared_even_without_writes_since_a_compaction() throws Exception {
         LabCluster etcd = cluster.lab().requireCluster();
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+        try (EtcdClient rpc = new Etcd(first(), MemberAccess.DEFAULTS).client()) {
             rpc.put("a key", "again", EtcdClient.CALL_TIMEOUT);
             long newest = rpc.put("a key", "and again", EtcdClient.CALL_TIMEOUT);
             assertThat(etcd.etcdctl("compaction", "--physical", Long.toString(newest))
@@ -198,7 +197,7 @@ final class EtcdClusterIT {
         }
         cluster.machine(first().name()).exec("systemctl restart etcd");
         etcd.settle(Duration.ofMinutes(2));
-        new DataComparator(first(), MemberAccess.DEFAULTS)
+        new DataComparator(new Etcd(first(), MemberAccess.DEFAULTS))
                 .hashes(new HashSettings(Duration.ofSeconds(30), ImpactSettings.DEFAULTS))
                 .requireAgreement(Failure.Kind.FAILED);
     }
@@ -210,7 +209,8 @@ final class EtcdClusterIT {
     void the_cluster_is_healthy_right_after_a_partition_heals() throws Exception {
         LabFaults faults = new LabFaults(cluster.lab());
         LabFault cut = LabFault.of("cut-peers", Optional.empty());
-        String leader = ClusterQuery.at(first(), MemberAccess.DEFAULTS)
+        String leader = new Etcd(first(), MemberAccess.DEFAULTS)
+                .survey()
                 .leader()
                 .map(MemberReport::host)
                 .orElseThrow();
@@ -219,7 +219,8 @@ final class EtcdClusterIT {
                 new HealthArguments(Duration.ZERO, false, false, false, false, false, true, MemberAccess.DEFAULTS));
         faults.inject(leader, cut);
         try {
-            while (ClusterQuery.at(first(), MemberAccess.DEFAULTS)
+            while (new Etcd(first(), MemberAccess.DEFAULTS)
+                    .survey()
                     .on(leader)
                     .filter(MemberReport.Answered::isHealthy)
                     .isPresent()) {
@@ -244,7 +245,7 @@ final class EtcdClusterIT {
     }
 
     private static void assertQueryable() throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), unit(other()))) {
+        try (EtcdClient rpc = new Etcd(first(), unit(other())).client()) {
             assertThat(rpc.status().version()).isEqualTo("3.7.5");
             assertThat(rpc.clusterVersion()).isNotEmpty();
         }
@@ -295,7 +296,7 @@ final class EtcdClusterIT {
     @Test
     @Order(10)
     void a_wrong_unit_name_suggests_the_right_one() {
-        assertThatThrownBy(() -> MemberConnector.open(first(), unit("etcd-member")))
+        assertThatThrownBy(() -> new Etcd(first(), unit("etcd-member")).client())
                 .isInstanceOfSatisfying(Failure.class, f -> {
                     assertThat(f.why()).startsWith("there is no unit etcd-member");
                     assertThat(f.help()).contains("-e etcd_unit=etcd");

@@ -17,10 +17,9 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.MemberModules;
 import dev.rappel.modules.etcd.change.leadership.LeaderStepDownArguments;
@@ -157,7 +156,7 @@ final class EtcdModulesIT {
         DowngradeModule module = new DowngradeModule();
         DowngradeArguments enabled = downgrade(DowngradeArguments.State.ENABLED, "3.6");
         assertThat(converge(module, first(), enabled)).isTrue();
-        ClusterState state = ClusterQuery.at(first(), MemberAccess.DEFAULTS);
+        ClusterState state = new Etcd(first(), MemberAccess.DEFAULTS).survey();
         assertThat(state.answered())
                 .hasSize(3)
                 .allSatisfy(a -> assertThat(a.status().storage()).contains("3.6.0"));
@@ -165,7 +164,7 @@ final class EtcdModulesIT {
 
         DowngradeArguments cancelled = downgrade(DowngradeArguments.State.CANCELLED, "3.6");
         assertThat(converge(module, first(), cancelled)).isTrue();
-        assertThat(ClusterQuery.at(first(), MemberAccess.DEFAULTS).answered()).allSatisfy(a -> {
+        assertThat(new Etcd(first(), MemberAccess.DEFAULTS).survey().answered()).allSatisfy(a -> {
             assertThat(a.clusterVersion()).isEqualTo("3.7.0");
             assertThat(a.status().storage()).contains("3.7.0");
         });
@@ -200,7 +199,7 @@ final class EtcdModulesIT {
     @Test
     @Order(7)
     void snapshot_and_verify_fail_while_the_data_of_one_member_differs(@TempDir Path directory) throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(first(), MemberAccess.DEFAULTS)) {
+        try (EtcdClient rpc = new Etcd(first(), MemberAccess.DEFAULTS).client()) {
             rpc.put("honey", "as sweet as ever", EtcdClient.CALL_TIMEOUT);
         }
         String damaged = cluster.hosts().get(1).name();
@@ -256,7 +255,8 @@ final class EtcdModulesIT {
     }
 
     private static String leader() throws Exception {
-        return ClusterQuery.at(first(), MemberAccess.DEFAULTS)
+        return new Etcd(first(), MemberAccess.DEFAULTS)
+                .survey()
                 .leader()
                 .map(MemberReport::host)
                 .orElseThrow();

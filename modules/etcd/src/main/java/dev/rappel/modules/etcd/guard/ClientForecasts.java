@@ -9,7 +9,9 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.change.leadership.ClientHold;
 import dev.rappel.modules.etcd.cluster.impact.ClusterFacts;
@@ -37,7 +39,7 @@ final class ClientForecasts {
                 ? member.connections()
                 : EtcdGuardSettings.connections(
                         guardSettings, host, EtcdGuardSettings.unit(guardSettings, host.name()), true);
-        ClusterState cluster = ClusterSurvey.of(host, connections);
+        ClusterState cluster = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         if (!cluster.hasQuorum()) {
             return Optional.empty(); // no client is served now
         }
@@ -75,9 +77,9 @@ final class ClientForecasts {
         }
 
         Optional<String> holdObstacle = settings.holdClients() && steps.contains(NoticeableStep.TRANSFER_LEADERSHIP)
-                ? ClientHold.obstacle(host, connections, cluster)
+                ? ClientHold.obstacle(new Etcd(host, connections), cluster)
                 : Optional.empty();
-        ClusterFacts facts = ClusterFacts.read(host, connections, cluster);
+        ClusterFacts facts = ClusterFacts.read(new Etcd(host, connections), cluster);
         ClientForecast forecast = new ForecastText(
                         facts,
                         new PlannedWork(

@@ -22,6 +22,7 @@ import dev.rappel.engine.module.Symptoms;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
@@ -180,9 +181,8 @@ public final class EtcdGuard implements ServiceGuard {
         for (HostMembers.Server member : members) {
             EtcdGuardSettings timeouts = settings.fromVariables(EtcdGuardSettings.class, host.name());
             GuardedMember.find(
-                            host,
+                            new Etcd(host, EtcdGuardSettings.connections(settings, host, member.unit(), alone)),
                             member,
-                            EtcdGuardSettings.connections(settings, host, member.unit(), alone),
                             waits
                                     ? timeouts
                                     : new EtcdGuardSettings(Duration.ZERO, timeouts.startDeadline(), timeouts.impact()))
@@ -279,8 +279,7 @@ public final class EtcdGuard implements ServiceGuard {
                         settings.fromVariables(ImpactSettings.class, host.name())))
                 : Optional.empty();
         return new ClusterExaminer(
-                        host,
-                        connections,
+                        new Etcd(host, connections),
                         new MemberDiscovery(BinaryVersionCache.persistent()),
                         excludedHosts,
                         settings.fromVariables(DiagnosisSettings.class, host.name()))

@@ -2,15 +2,13 @@ package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.ClusterLease;
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberLogins;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
@@ -55,32 +53,31 @@ final class EtcdLease implements ClusterLease {
     }
 
     /** Returns the lease of the cluster that a survey from this host has found. */
-    static EtcdLease of(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws InterruptedException {
-        Optional<Endpoint> own = ownEndpoint(host, connections, state);
+    static EtcdLease of(Etcd etcd, ClusterState state) throws InterruptedException {
+        Optional<Endpoint> own = ownEndpoint(etcd, state);
         List<Route> routes = new ArrayList<>();
         // The host's own member comes last, because it is about to be interrupted.
         for (MemberReport.Answered voter : state.answered().stream()
                 .filter(member -> member.isHealthy() && !member.status().learner())
-                .sorted(Comparator.comparing(member -> member.host().equals(host.name())))
+                .sorted(Comparator.comparing(
+                        member -> member.host().equals(etcd.host().name())))
                 .toList()) {
-            boolean inPlay =
-                    host.partitionHosts().stream().anyMatch(peer -> peer.name().equals(voter.host()));
+            boolean inPlay = etcd.host().partitionHosts().stream()
+                    .anyMatch(peer -> peer.name().equals(voter.host()));
             routes.add(
                     inPlay || own.isEmpty()
-                            ? () -> ClusterSurvey.connect(host, connections, state, voter)
-                            : () -> throughHost(host, connections, own.get(), state, voter));
+                            ? () -> ClusterSurvey.connect(etcd, state, voter)
+                            : () -> throughHost(etcd, own.get(), state, voter));
         }
         return new EtcdLease(state.hasQuorum() && state.alarms().isEmpty(), routes);
     }
 
     /** Reads the member's certificates while it runs; they cannot be found once it has stopped. */
-    private static Optional<Endpoint> ownEndpoint(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws InterruptedException {
-        if (state.on(host.name()).isEmpty()) {
+    private static Optional<Endpoint> ownEndpoint(Etcd etcd, ClusterState state) throws InterruptedException {
+        if (state.on(etcd.host().name()).isEmpty()) {
             return Optional.empty();
         }
-        try (EtcdClient client = MemberConnector.open(host, connections)) {
+        try (EtcdClient client = etcd.client()) {
             return Optional.of(client.endpoint())
                     .filter(endpoint -> endpoint.tls().isPresent());
         } catch (Failure unknown) {
@@ -88,18 +85,13 @@ final class EtcdLease implements ClusterLease {
         }
     }
 
-    private static EtcdClient throughHost(
-            HostAccess host,
-            MemberAccessByHost connections,
-            Endpoint own,
-            ClusterState state,
-            MemberReport.Answered voter)
+    private static EtcdClient throughHost(Etcd etcd, Endpoint own, ClusterState state, MemberReport.Answered voter)
             throws Failure, InterruptedException {
         Endpoint.Url url = Endpoint.Url.parse(ClusterSurvey.clientUrl(state, voter));
         return EtcdClient.open(
-                host,
+                etcd.host(),
                 new Endpoint(url.host(), url.port(), url.host(), own.tls().filter(_ -> url.tls()), Optional.empty()),
-                MemberLogins.atUrl(host, connections.of(host), url));
+                MemberLogins.atUrl(etcd.host(), etcd.access(), url));
     }
 
     @Override

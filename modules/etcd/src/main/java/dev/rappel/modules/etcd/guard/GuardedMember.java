@@ -26,15 +26,18 @@ import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterSplit;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.leadership.ClientHold;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.change.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
+import dev.rappel.modules.etcd.cluster.quorum.PeerRecovery;
 import dev.rappel.modules.etcd.cluster.quorum.QuorumRules;
 import dev.rappel.modules.etcd.guard.UnqueriedClusterRules.Cause;
 import dev.rappel.modules.etcd.member.peer.PeerConnections;
@@ -98,30 +101,29 @@ record GuardedMember(
      * Queries a running member. Returns empty if the member is known not to be part of a quorum. Such members are not
      * guarded, because a rolling restart would wait forever for the first of them to serve.
      */
-    static Optional<GuardedMember> find(
-            HostAccess host, HostMembers.Server member, MemberAccessByHost connections, EtcdGuardSettings settings)
+    static Optional<GuardedMember> find(Etcd etcd, HostMembers.Server member, EtcdGuardSettings settings)
             throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         Countdown time = new Countdown(host, settings.quorumTimeout());
         while (true) {
             ClusterState state;
             Optional<MemberStatus> status;
             Optional<String> refusal;
-            try (Parallel.Pending<Optional<String>> read = Parallel.start(() -> refusal(host, connections))) {
-                ClusterState own = ClusterQuery.of(List.of(host), connections);
-                state = own.listed().isEmpty() ? ClusterSurvey.of(host, connections) : own;
+            try (Parallel.Pending<Optional<String>> read = Parallel.start(() -> refusal(etcd))) {
+                ClusterState own = etcd.survey(Scope.MEMBER, Wait.FULL);
+                state = own.listed().isEmpty() ? etcd.survey(Scope.CLUSTER, Wait.BRIEF) : own;
                 status = state.on(host.name()).map(MemberReport.Answered::status);
                 refusal = status.isPresent() && !state.listed().isEmpty() ? read.get() : Optional.empty();
             }
             Problem problem = Problem.of(state, host);
             // A member that is only slow for its clients still votes, and then its peer port answers.
             boolean hangs = status.isEmpty()
-                    && problem.isHang(connections.of(host))
-                    && PeerCensus.listedByPeerPort(host, connections.of(host).unit())
-                            .isEmpty();
+                    && problem.isHang(etcd.access())
+                    && PeerCensus.listedByPeerPort(host, etcd.access().unit()).isEmpty();
             GuardedMember found = new GuardedMember(
                     member.unit(),
                     member.owner(),
-                    connections,
+                    etcd.connections(),
                     settings,
                     status.filter(_ -> refusal.isEmpty()),
                     refusal,
@@ -137,7 +139,7 @@ record GuardedMember(
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
             }
-            if (PeerCensus.take(host, connections, state).provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
+            if (PeerCensus.take(etcd, state).provesNoQuorum(member.state() == HostMembers.State.ACTIVE)) {
                 return Optional.empty();
             }
             if (status.filter(reported -> reported.leader() == 0).isEmpty()) {
@@ -177,9 +179,8 @@ record GuardedMember(
      * Returns the error if the member rejects a read for lack of credentials. With authentication enabled, a client
      * certificate may only be authorized to list the members.
      */
-    private static Optional<String> refusal(HostAccess host, MemberAccessByHost connections)
-            throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+    private static Optional<String> refusal(Etcd etcd) throws InterruptedException {
+        try (EtcdClient rpc = etcd.client()) {
             var _ = rpc.serializableRead(READ_TIMEOUT);
             return Optional.empty();
         } catch (Failure failure) {
@@ -237,9 +238,9 @@ record GuardedMember(
 
     @Override
     public Optional<ServiceCluster> cluster(HostAccess host) throws Failure, InterruptedException {
-        ClusterState state = ClusterSurvey.of(host, connections);
+        ClusterState state = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         if (state.listed().isEmpty()) {
-            return Optional.of(PeerCensus.take(host, connections, state))
+            return Optional.of(PeerCensus.take(new Etcd(host, connections), state))
                     .filter(PeerCensus::identified)
                     .map(census -> new ServiceCluster(census.size(), census.names(), Optional.empty()));
         }
@@ -253,7 +254,7 @@ record GuardedMember(
             }
         }
         Optional<ClusterLease> lease =
-                refusal.isEmpty() ? Optional.of(EtcdLease.of(host, connections, state)) : Optional.empty();
+                refusal.isEmpty() ? Optional.of(EtcdLease.of(new Etcd(host, connections), state)) : Optional.empty();
         return Optional.of(new ServiceCluster(state.listed().size(), names, lease));
     }
 
@@ -264,7 +265,8 @@ record GuardedMember(
 
     @Override
     public boolean isClusterConfinedTo(List<HostAccess> hosts) throws Failure, InterruptedException {
-        return cluster.isPresent() && ClusterQuery.of(hosts, connections).hasAllMembersOf(cluster.get());
+        return cluster.isPresent()
+                && ClusterQuery.of(hosts, connections, Wait.FULL).hasAllMembersOf(cluster.get());
     }
 
     @Override
@@ -273,7 +275,7 @@ record GuardedMember(
             return status.filter(MemberStatus::isLeader).isPresent();
         }
         try {
-            return ClusterQuery.status(host, connections).isLeader();
+            return new Etcd(host, connections).status().isLeader();
         } catch (Failure unknown) {
             return false;
         }
@@ -296,18 +298,8 @@ record GuardedMember(
             return new GuardVerdict.Denied(
                     ClusterProblem.seen(List.of(split.get())), split.get().help(), ModuleCall.nothing());
         }
-        Countdown time = new Countdown(host, settings.quorumTimeout());
-        while (true) {
-            GuardVerdict verdict = evaluateNow(host, situation);
-            if (!(verdict instanceof GuardVerdict.Denied denied)
-                    || denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY
-                    || situation.purpose() == Purpose.PLAN
-                    || time.isOver()) {
-                return verdict;
-            }
-            host.reportProgress("waiting for the other members " + time + ": " + denied.why());
-            host.pause(RETRY_INTERVAL);
-        }
+        Duration patience = situation.purpose() == Purpose.PLAN ? Duration.ZERO : settings.quorumTimeout();
+        return PeerRecovery.await(host, patience, () -> evaluateNow(host, situation));
     }
 
     /** A rollback only takes one member back, whichever cluster it belongs to, so a split does not stop it. */
@@ -317,7 +309,7 @@ record GuardedMember(
         }
         List<HostAccess> hosts = host.partitionHosts();
         Parallel.Piece<Optional<ClusterProblem>> check =
-                () -> SplitCheck.of(host, connections, () -> ClusterQuery.ofBriefly(hosts, connections))
+                () -> SplitCheck.of(new Etcd(host, connections), () -> ClusterQuery.of(hosts, connections, Wait.BRIEF))
                         .split()
                         .map(ClusterSplit::problem);
         if (hosts.size() <= ClusterSurvey.MAX_HOSTS_AT_ONCE) {
@@ -327,7 +319,7 @@ record GuardedMember(
         // its run only while this cluster misses a member, whose host may have been restored.
         if (!host.isPlanning()
                 && cluster.isPresent()
-                && ClusterSurvey.of(host, connections).hasAllMembersOf(cluster.get())) {
+                && new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF).hasAllMembersOf(cluster.get())) {
             return Optional.empty();
         }
         return host.share(
@@ -344,12 +336,12 @@ record GuardedMember(
      * records which peer connections work.
      */
     private GuardVerdict evaluateNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
-        ClusterState state = ClusterSurvey.of(host, connections);
+        ClusterState state = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
             return evaluate(host, situation, state);
         }
         Countdown fresh = Countdown.realTime(MAX_STATE_AGE);
-        PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
+        PeerConnections before = PeerConnections.beforeRestart(new Etcd(host, connections), state);
         // Not checked in a plan, whose earlier acts may repair the peer.
         List<ClusterProblem> isolated = before.isolatedPeers(host);
         if (!isolated.isEmpty()) {
@@ -362,7 +354,7 @@ record GuardedMember(
         peers.set(before);
         if (fresh.isOver()) {
             host.expireObservations();
-            state = ClusterSurvey.of(host, connections);
+            state = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         }
         return evaluate(host, situation, state);
     }
@@ -379,7 +371,7 @@ record GuardedMember(
         }
         if (refusal.isPresent()) {
             return evaluateUnqueried(
-                    PeerCensus.take(host, connections, state),
+                    PeerCensus.take(new Etcd(host, connections), state),
                     situation,
                     new Cause(refusal.get(), UnqueriedClusterRules.remedy(MemberReason.LOGIN_NEEDED), false));
         }
@@ -393,7 +385,7 @@ record GuardedMember(
                         ModuleCall.nothing());
             }
             return evaluateUnqueried(
-                    PeerCensus.take(host, connections, state),
+                    PeerCensus.take(new Etcd(host, connections), state),
                     situation,
                     new Cause(problem.text(), problem.remedy(), isOutage(host, state, problem)));
         }
@@ -501,14 +493,15 @@ record GuardedMember(
         if (status.isEmpty() || !awaitBack(host)) {
             return false;
         }
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        try (EtcdClient rpc = new Etcd(host, connections).client()) {
             return status.get().learner() || rpc.alarms().isEmpty();
         }
     }
 
     @Override
     public boolean refusesWrites(HostAccess host) throws Failure, InterruptedException {
-        return ClusterQuery.ofResponsive(List.of(host), connections)
+        return new Etcd(host, connections)
+                .survey(Scope.MEMBER, Wait.ALWAYS_BRIEF)
                 .on(host.name())
                 .filter(own -> !own.alarms().isEmpty() || own.status().leader() == 0)
                 .isPresent();
@@ -569,7 +562,7 @@ record GuardedMember(
 
     private void requireSameCluster(HostAccess host) throws Failure, InterruptedException {
         if (mustServe || !formerPeers.isEmpty()) {
-            MemberListCheck.require(host, connections, formerPeers);
+            MemberListCheck.require(new Etcd(host, connections), formerPeers);
             formerPeers.clear();
         }
     }
@@ -586,7 +579,8 @@ record GuardedMember(
         }
         try (Parallel.Pending<Boolean> connected = Parallel.start(() -> likely && before.allWork(host));
                 // Opens the other connections that the next query of the cluster needs.
-                var warm = Parallel.start(() -> ClusterQuery.of(likely ? List.of(host) : List.of(), connections))) {
+                var warm = Parallel.start(
+                        () -> ClusterQuery.of(likely ? List.of(host) : List.of(), connections, Wait.FULL))) {
             Optional<String> problem = whyNotServing(host);
             if (problem.isEmpty()) {
                 var _ = warm.get();
@@ -608,7 +602,7 @@ record GuardedMember(
             return Optional.empty(); // it could not be queried before either
         }
         MemberStatus now;
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        try (EtcdClient rpc = new Etcd(host, connections).client()) {
             if ((status.isPresent() ? status.get() : rpc.status()).learner()) {
                 var _ = rpc.serializableRead(READ_TIMEOUT);
             } else {
@@ -627,7 +621,8 @@ record GuardedMember(
                             + MemberStatus.hex(id));
         }
         MemberStatus before = status.get();
-        boolean rejoined = now.id() != before.id() && MemberListCheck.hasRejoined(host, connections, before.id());
+        boolean rejoined =
+                now.id() != before.id() && MemberListCheck.hasRejoined(new Etcd(host, connections), before.id());
         if (hasLostData(before, now, rejoined)) {
             throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " restarted without its previous data")
                     .why("it was " + describe(before) + ", and is now " + describe(now))

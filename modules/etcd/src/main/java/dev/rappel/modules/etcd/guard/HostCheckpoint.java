@@ -18,7 +18,9 @@ import dev.rappel.modules.etcd.access.database.HostDatabase;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -126,7 +128,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
         MemberCheckpoint now = MemberCheckpoint.observe(host, member, EtcdGuardSettings.unit(settings, host.name()));
         MemberAccessByHost connections =
                 EtcdGuardSettings.connections(settings, host, member.unit(), members.size() == 1);
-        Optional<GuardVerdict.Denied> unlisted = checkPeerSetup(host, connections, before, now);
+        Optional<GuardVerdict.Denied> unlisted = checkPeerSetup(new Etcd(host, connections), before, now);
         if (unlisted.isPresent()) {
             return unlisted;
         }
@@ -136,13 +138,13 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
         if (now.isUntouchedSince(before) || (runsSameMinor && !DirectoryCheck.isNeeded(before, now))) {
             return Optional.empty();
         }
-        ClusterState cluster = ClusterSurvey.of(host, connections);
+        ClusterState cluster = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         Optional<Member> loading = cluster.on(host.name()).isEmpty() && VersionRules.mayRaiseData(before, now, cluster)
                 ? discover(host, before, settings)
                 : Optional.empty();
         if (loading.isPresent()) {
             var _ = awaitLoaded(host, before.unit(), loading.get(), settings);
-            cluster = ClusterSurvey.of(host, connections);
+            cluster = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         }
         boolean serving =
                 cluster.on(host.name()).filter(MemberReport.Answered::isHealthy).isPresent();
@@ -157,12 +159,12 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     }
 
     private static Optional<GuardVerdict.Denied> checkPeerSetup(
-            HostAccess host, MemberAccessByHost connections, MemberCheckpoint before, MemberCheckpoint now)
-            throws Failure, InterruptedException {
+            Etcd etcd, MemberCheckpoint before, MemberCheckpoint now) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         if (before.peer().isEmpty() || now.peer().isEmpty() || before.peer().equals(now.peer())) {
             return Optional.empty();
         }
-        ClusterState cluster = ClusterQuery.of(host.partitionHosts(), connections);
+        ClusterState cluster = ClusterQuery.of(host.partitionHosts(), etcd.connections(), Wait.FULL);
         Optional<MemberReport.Answered> self = cluster.on(host.name());
         List<ListedMember> listed = self.map(MemberReport.Answered::members).orElse(List.of());
         if (listed.isEmpty() && cluster.isOneCluster()) {

@@ -5,8 +5,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.change.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.member.discovery.Member;
@@ -45,7 +45,7 @@ record LoadingMember(HostAccess host, String unit, MemberAccessByHost connection
         if (state != HostMembers.State.ACTIVE) {
             return state == HostMembers.State.CHANGING;
         }
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        try (EtcdClient rpc = new Etcd(host, connections).client()) {
             var _ = rpc.status();
             return false;
         } catch (Failure failure) {

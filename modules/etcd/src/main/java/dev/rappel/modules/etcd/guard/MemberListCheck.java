@@ -6,8 +6,9 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,18 +35,17 @@ final class MemberListCheck {
     }
 
     /** @param formerPeers empty if an earlier run has interrupted the member; the play's other hosts then tell */
-    static void require(HostAccess host, MemberAccessByHost connections, Set<Long> formerPeers)
-            throws Failure, InterruptedException {
-        ClusterState own = ClusterQuery.of(List.of(host), connections);
+    static void require(Etcd etcd, Set<Long> formerPeers) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        ClusterState own = etcd.survey(Scope.MEMBER, Wait.FULL);
         if (own.listed().isEmpty()) {
             host.expireObservations(); // The shared answer may be from before it served.
-            own = ClusterQuery.of(List.of(host), connections);
+            own = etcd.survey(Scope.MEMBER, Wait.FULL);
         }
         List<Long> listed = own.listed().stream().map(ListedMember::id).toList();
         boolean left = formerPeers.isEmpty()
                 ? listed.size() == 1
-                        && isListedWithOthers(
-                                host, connections, own.answered().getFirst().status())
+                        && isListedWithOthers(etcd, own.answered().getFirst().status())
                 : !listed.isEmpty() && Collections.disjoint(listed, formerPeers);
         if (left) {
             throw Failure.of(Failure.Kind.FAILED, "etcd on " + host.name() + " has left its cluster")
@@ -55,17 +55,15 @@ final class MemberListCheck {
         }
     }
 
-    private static boolean isListedWithOthers(HostAccess host, MemberAccessByHost connections, MemberStatus self)
-            throws Failure, InterruptedException {
-        return ClusterQuery.ofBriefly(host.partitionHosts(), connections).answered().stream()
+    private static boolean isListedWithOthers(Etcd etcd, MemberStatus self) throws Failure, InterruptedException {
+        return ClusterQuery.of(etcd.host().partitionHosts(), etcd.connections(), Wait.BRIEF).answered().stream()
                 .anyMatch(other -> other.status().cluster() == self.cluster()
                         && other.status().id() != self.id());
     }
 
     /** Whether the cluster has removed the member, and its host now runs a new one. */
-    static boolean hasRejoined(HostAccess host, MemberAccessByHost connections, long formerId)
-            throws Failure, InterruptedException {
-        List<Long> listed = ClusterSurvey.of(host, connections).listed().stream()
+    static boolean hasRejoined(Etcd etcd, long formerId) throws Failure, InterruptedException {
+        List<Long> listed = etcd.survey(Scope.CLUSTER, Wait.BRIEF).listed().stream()
                 .map(ListedMember::id)
                 .toList();
         return !listed.contains(formerId) && listed.size() > 1;

@@ -17,6 +17,9 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.database.BackendProgress;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.change.binary.VersionRollback;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -59,12 +62,14 @@ record MinorVersionChanges(HostAccess host, GuardSettings settings) {
     private StartReview beforeDowngrade(String unit) throws Failure, InterruptedException {
         MemberAccessByHost connections = EtcdGuardSettings.connections(settings, host, unit, true);
         // Without an answer, the snapshot precedes the first member's stop.
-        List<Safeguard> safeguards = ClusterQuery.ofBriefly(List.of(host), connections).answered().stream()
-                .flatMap(answered -> MinorVersion.parse(answered.status().version()).stream())
-                .map(running -> new MinorVersion(running.major(), running.minor() - 1))
-                .<Safeguard>map(
-                        target -> new SnapshotSafeguard(host, Optional.empty(), connections, settings, target, false))
-                .toList();
+        List<Safeguard> safeguards = new Etcd(host, connections)
+                .survey(Scope.MEMBER, Wait.BRIEF).answered().stream()
+                        .flatMap(
+                                answered -> MinorVersion.parse(answered.status().version()).stream())
+                        .map(running -> new MinorVersion(running.major(), running.minor() - 1))
+                        .<Safeguard>map(target ->
+                                new SnapshotSafeguard(host, Optional.empty(), connections, settings, target, false))
+                        .toList();
         return StartReview.NONE.withSafeguards(safeguards);
     }
 
@@ -152,7 +157,7 @@ record MinorVersionChanges(HostAccess host, GuardSettings settings) {
             return false;
         }
         // Among mixed versions, the data of the newer members is at the older version too.
-        ClusterState peers = ClusterQuery.ofBriefly(host.partitionHosts(), connections);
+        ClusterState peers = ClusterQuery.of(host.partitionHosts(), connections, Wait.BRIEF);
         return peers.enabledDowngrade().isEmpty()
                 && peers.answered().stream()
                         .noneMatch(peer ->

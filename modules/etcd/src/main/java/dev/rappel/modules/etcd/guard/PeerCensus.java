@@ -12,8 +12,8 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ConfiguredMember;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.Majority;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.PeerListener;
 import dev.rappel.modules.etcd.member.peer.PeerMemberList;
@@ -56,9 +56,9 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
      * Without a list, as before a member's first start has ended, falls back to the hosts of the play and {@code
      * initial-cluster}, which may both be incomplete.
      */
-    static PeerCensus take(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws Failure, InterruptedException {
-        String unit = connections.of(host).unit();
+    static PeerCensus take(Etcd etcd, ClusterState state) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        String unit = etcd.access().unit();
         Optional<List<ListedMember>> listed = state.on(host.name())
                 .filter(_ -> !state.listed().isEmpty())
                 .map(self -> state.listed().stream()
@@ -68,11 +68,11 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
             listed = listedByPeerPort(host, unit);
         }
         if (listed.isEmpty()) {
-            listed = storedPeers(host, connections);
+            listed = storedPeers(etcd);
         }
         if (listed.isPresent()) {
             PeerCensus byPort = ofVoters(host, listed.get());
-            PeerCensus byUnit = ofPlay(host, connections);
+            PeerCensus byUnit = ofPlay(etcd);
             // A member that is still starting already accepts connections.
             return byUnit.size() == byPort.size()
                             && byUnit.active().size() <= byPort.active().size()
@@ -85,7 +85,7 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         if (urls.isEmpty() && MemberSockets.proveNoPeers(host, unit)) {
             return new PeerCensus(List.of(), List.of(), List.of());
         }
-        PeerCensus byUnit = ofPlay(host, connections);
+        PeerCensus byUnit = ofPlay(etcd);
         if (urls.size() >= byUnit.size()) { // the play lacks a host for a configured peer
             return of(urls, Parallel.all(urls, url -> port(host, url)));
         }
@@ -101,14 +101,13 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
                 () -> PeerMemberList.peersOf(host, unit));
     }
 
-    private static Optional<List<ListedMember>> storedPeers(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    private static Optional<List<ListedMember>> storedPeers(Etcd etcd) throws Failure, InterruptedException {
         try {
             List<ListedMember> members = HostDatabase.read(
-                            host, MemberConnector.dataDir(host, connections) + "/member/snap/db", BackendSummary::read)
+                            etcd.host(), MemberConnector.dataDir(etcd) + "/member/snap/db", BackendSummary::read)
                     .map(BackendSummary::members)
                     .orElse(List.of());
-            return PeerListener.of(host, connections.of(host).unit())
+            return PeerListener.of(etcd.host(), etcd.access().unit())
                     .entryIn(members)
                     .map(self -> members.stream()
                             .filter(member -> !member.equals(self))
@@ -119,14 +118,15 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         }
     }
 
-    private static PeerCensus ofPlay(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        List<HostAccess> others = host.partitionHosts().stream()
-                .filter(other -> !other.name().equals(host.name()))
+    private static PeerCensus ofPlay(Etcd etcd) throws Failure, InterruptedException {
+        List<HostAccess> others = etcd.host().partitionHosts().stream()
+                .filter(other -> !other.name().equals(etcd.host().name()))
                 .toList();
         return of(
                 others.stream().map(HostAccess::name).toList(),
-                Parallel.all(others, other -> unit(other, connections.of(other).unit())));
+                Parallel.all(
+                        others,
+                        other -> unit(other, etcd.connections().of(other).unit())));
     }
 
     private static PeerCensus ofVoters(HostAccess host, List<ListedMember> peers) throws Failure, InterruptedException {

@@ -19,6 +19,9 @@ import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -76,7 +79,7 @@ record SnapshotSafeguard(
 
     @Override
     public Set<String> names() throws Failure, InterruptedException {
-        return names(isStopped() ? cluster().members() : ClusterQuery.ofBriefly(List.of(host), connections));
+        return names(isStopped() ? cluster().members() : new Etcd(host, connections).survey(Scope.MEMBER, Wait.BRIEF));
     }
 
     private Set<String> names(ClusterState cluster) {
@@ -134,7 +137,7 @@ record SnapshotSafeguard(
         List<HostAccess> hosts = candidates().stream()
                 .filter(each -> cluster.on(each.name()).isPresent())
                 .toList();
-        return snapshot.save(host, hosts, connections);
+        return snapshot.save(new Etcd(host, connections), hosts);
     }
 
     private Outcome unlessDone(List<Work> earlier, Attempt attempt) throws Failure, InterruptedException {
@@ -222,7 +225,7 @@ record SnapshotSafeguard(
 
     /** A play may have several clusters, and hosts without etcd. */
     private Cluster cluster() throws Failure, InterruptedException {
-        ClusterState all = ClusterQuery.ofBriefly(candidates(), connections);
+        ClusterState all = ClusterQuery.of(candidates(), connections, Wait.BRIEF);
         Optional<MemberReport.Answered> witness = all.on(host.name())
                 .or(() -> all.answered().stream().filter(this::listsMember).findFirst());
         List<MemberReport> own = new ArrayList<>();

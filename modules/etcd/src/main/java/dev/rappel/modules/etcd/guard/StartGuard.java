@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.SafetyQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.change.binary.VersionRollback;
 import dev.rappel.modules.etcd.change.restart.MemberRestartArguments;
@@ -174,9 +175,9 @@ record StartGuard(HostAccess host, UpcomingStart upcoming, GuardSettings setting
         }
         MemberAccessByHost connections = EtcdGuardSettings.connections(
                 settings, host, unit, interruptedUnits().size() <= 1);
-        StartFindings findings = StartChecks.run(host, start, connections);
+        StartFindings findings = StartChecks.run(new Etcd(host, connections), start);
         if (skipsReload() && findings.all().stream().noneMatch(StartFindings.Finding::blocks)) {
-            findings = findings.and(LoadedUnit.check(host, start, connections));
+            findings = findings.and(LoadedUnit.check(new Etcd(host, connections), start));
         }
         // An etcd module checks what it changes.
         Optional<String> postponed = StartChecks.postponed(start)

@@ -15,7 +15,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.probe.Deployment;
 import dev.rappel.modules.etcd.access.probe.OtherEtcdInstances;
 import dev.rappel.modules.etcd.access.probe.ProbeOutput;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
@@ -65,7 +65,7 @@ record UnitInference(List<HostAccess> hosts, GuardSettings settings) {
     private record Look(HostAccess host, MemberAccess access, boolean isSet, boolean runs, OtherEtcdInstances others) {
 
         long cluster(String unit) throws Failure, InterruptedException {
-            return ClusterQuery.status(host, withUnit(access, unit)).cluster();
+            return new Etcd(host, withUnit(access, unit)).status().cluster();
         }
     }
 

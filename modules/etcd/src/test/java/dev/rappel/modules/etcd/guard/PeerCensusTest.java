@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,7 +112,7 @@ final class PeerCensusTest {
 
     private GuardVerdict verdict() throws Exception {
         return UnqueriedClusterRules.evaluate(
-                PeerCensus.take(host, MemberAccess.DEFAULTS, new ClusterState(List.of(), Map.of())),
+                PeerCensus.take(new Etcd(host, MemberAccess.DEFAULTS), new ClusterState(List.of(), Map.of())),
                 new ServiceMember.Situation(ServiceMember.Purpose.ACT, true, List.of(), List.of()),
                 new UnqueriedClusterRules.Cause("", "", false));
     }

@@ -33,9 +33,9 @@ public record ClientSockets(List<ListeningSocket> listeners, Set<Integer> ownPor
      * @param peerUrls its URLs in the member list, which may differ from its files
      * @throws Failure if the host's nftables cannot filter them; its {@code what} says why
      */
-    public static ClientSockets filterable(HostAccess host, MemberAccessByHost connections, List<String> peerUrls)
-            throws Failure, InterruptedException {
-        RunningMemberOptions running = MemberConnector.running(host, connections);
+    public static ClientSockets filterable(Etcd etcd, List<String> peerUrls) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        RunningMemberOptions running = MemberConnector.running(etcd);
         if (running.isolated()) {
             throw unfit("the member on " + host.name() + " has a network of its own");
         }

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import java.time.Duration;
@@ -19,8 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Queries all members of a cluster in parallel, in one round trip. Recent answers are shared. Each member gets its full
- * deadline, except in the methods that say otherwise.
+ * Queries all members of a cluster in parallel, in one round trip. Recent answers are shared.
  */
 public final class ClusterQuery {
     /** How long the members' answers are {@linkplain HostAccess#share shared}. */
@@ -37,13 +37,6 @@ public final class ClusterQuery {
     private static final String STATUS = "status";
     private static final String VERSION = "cluster version";
 
-    /** How long a member that has been silent during this command is waited for. */
-    enum Wait {
-        FULL,
-        /** For decisions that do not need the member to be down. It gets its full deadline if there is no quorum. */
-        BRIEF
-    }
-
     private ClusterQuery() {}
 
     /**
@@ -52,37 +45,28 @@ public final class ClusterQuery {
      *
      * @throws Failure of kind REFUSED if the members that answer show a {@link ClusterSplit}
      */
-    public static ClusterState at(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return StrayMembers.ignoring(unsplit(host, connections, Wait.FULL));
-    }
-
-    /** Like {@link #at}, but waits only briefly for a member that has been silent. */
-    public static ClusterState atBriefly(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return StrayMembers.ignoring(unsplit(host, connections, Wait.BRIEF));
+    static ClusterState ofPlay(Etcd etcd, Wait wait) throws Failure, InterruptedException {
+        return StrayMembers.ignoring(unsplit(etcd, wait));
     }
 
     /**
      * Returns the hosts whose member has left the cluster to bootstrap its own, each with its entry in the cluster's
-     * member list. {@link #at} reports them as unresponsive.
+     * member list. {@link Etcd#survey} reports them as unresponsive.
      */
-    public static Map<String, ListedMember> strayMembers(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return StrayMembers.in(unsplit(host, connections, Wait.FULL));
+    public static Map<String, ListedMember> strayMembers(Etcd etcd) throws Failure, InterruptedException {
+        return StrayMembers.in(unsplit(etcd, Wait.FULL));
     }
 
     /** A cluster that was restored on a single host would otherwise be taken for a stray member, and be replaced. */
-    private static ClusterState unsplit(HostAccess host, MemberAccessByHost connections, Wait wait)
-            throws Failure, InterruptedException {
-        ClusterState state = DefaultMembers.ignoringEmpty(of(host.partitionHosts(), connections, wait));
+    private static ClusterState unsplit(Etcd etcd, Wait wait) throws Failure, InterruptedException {
+        ClusterState state = DefaultMembers.ignoringEmpty(of(etcd.host().partitionHosts(), etcd.connections(), wait));
         if (state.isOneCluster()) {
             return state;
         }
-        List<HostAccess> running = host.partitionHosts().stream()
+        List<HostAccess> running = etcd.host().partitionHosts().stream()
                 .filter(each -> state.on(each.name()).isPresent())
                 .toList();
-        Optional<ClusterSplit> split = ClusterSplit.in(state, RestoreHistory.ofRunning(running, connections));
+        Optional<ClusterSplit> split = ClusterSplit.in(state, RestoreHistory.ofRunning(running, etcd.connections()));
         if (split.isPresent()) {
             throw split.get().failure();
         }
@@ -93,19 +77,11 @@ public final class ClusterQuery {
      * Whether this host runs only a default member, the empty single-member cluster that a distribution's etcd
      * package starts on installation.
      */
-    public static boolean runsEmptyDefaultMember(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        ClusterState state = of(host.partitionHosts(), connections);
+    public static boolean runsEmptyDefaultMember(Etcd etcd) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        ClusterState state = of(host.partitionHosts(), etcd.connections(), Wait.FULL);
         return state.on(host.name()).isPresent()
                 && DefaultMembers.ignoringEmpty(state).on(host.name()).isEmpty();
-    }
-
-    /**
-     * Connects to a member that can serve cluster-wide requests. Uses the member on this host unless it is a learner.
-     */
-    public static EtcdClient voter(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return MemberConnector.open(at(host, connections).voterHost(host), connections);
     }
 
     /** A query of the cluster's state. */
@@ -115,28 +91,11 @@ public final class ClusterQuery {
     }
 
     /** Queries the members on these hosts. Several members are always asked together, so that their answers compare. */
-    public static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return of(hosts, connections, Wait.FULL);
-    }
-
-    /** Like {@link #of(List, MemberAccessByHost)}, but waits only briefly for a member that has been silent. */
-    public static ClusterState ofBriefly(List<HostAccess> hosts, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return of(hosts, connections, Wait.BRIEF);
-    }
-
-    /** Like {@link #ofBriefly}, but also without a quorum among the hosts. For a report, which has waited for them once. */
-    public static ClusterState ofResponsive(List<HostAccess> hosts, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return shared(hosts, connections, Wait.BRIEF, LIFETIME);
-    }
-
-    private static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections, Wait wait)
+    public static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections, Wait wait)
             throws Failure, InterruptedException {
         ClusterState state = shared(hosts, connections, wait, LIFETIME);
         // Both kinds of query share their answers, so a full one may have found a brief one's.
-        boolean insists = wait == Wait.FULL || !state.hasQuorum();
+        boolean insists = wait == Wait.FULL || (wait == Wait.BRIEF && !state.hasQuorum());
         boolean askedBriefly = state.unresponsive().stream().anyMatch(MemberReport.Unresponsive::brief);
         if ((insists && askedBriefly) || (wait == Wait.FULL && hasOutlastedLeaderStall(state))) {
             return shared(hosts, connections, Wait.FULL, Duration.ZERO);
@@ -161,8 +120,9 @@ public final class ClusterQuery {
         if (hosts.size() <= 1) {
             return query(hosts, connections, wait, lifetime);
         }
-        List<Question> questions =
-                hosts.stream().map(h -> Question.of(REPORT, h, connections)).toList();
+        List<Question> questions = hosts.stream()
+                .map(h -> Question.of(REPORT, new Etcd(h, connections)))
+                .toList();
         return hosts.getFirst().share(questions, lifetime, () -> query(hosts, connections, wait, Duration.ZERO));
     }
 
@@ -171,9 +131,9 @@ public final class ClusterQuery {
             throws Failure, InterruptedException {
         Map<String, MemberControls> controls = new ConcurrentHashMap<>();
         List<MemberReport> reports = Parallel.all(hosts, host -> {
-            MemberReport report = report(host, connections, wait, lifetime);
+            MemberReport report = report(new Etcd(host, connections), wait, lifetime);
             if (report instanceof MemberReport.Answered) {
-                controls.put(host.name(), MemberConnector.controls(host, connections));
+                controls.put(host.name(), MemberConnector.controls(new Etcd(host, connections)));
             }
             return report;
         });
@@ -181,29 +141,27 @@ public final class ClusterQuery {
     }
 
     /** Returns the status of the host's member, which needs no quorum. */
-    public static MemberStatus status(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return ask(STATUS, host, connections, EtcdClient::status);
+    static MemberStatus status(Etcd etcd) throws Failure, InterruptedException {
+        return ask(STATUS, etcd, EtcdClient::status);
     }
 
     /** Returns the cluster version as the host's member knows it, which needs no quorum. */
-    public static String clusterVersion(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return ask(VERSION, host, connections, EtcdClient::clusterVersion);
+    public static String clusterVersion(Etcd etcd) throws Failure, InterruptedException {
+        return ask(VERSION, etcd, EtcdClient::clusterVersion);
     }
 
-    private static <T> T ask(
-            String what, HostAccess host, MemberAccessByHost connections, Parallel.Work<EtcdClient, T> call)
+    private static <T> T ask(String what, Etcd etcd, Parallel.Work<EtcdClient, T> call)
             throws Failure, InterruptedException {
-        return host.share(Question.of(what, host, connections), LIFETIME, () -> {
+        HostAccess host = etcd.host();
+        return host.share(Question.of(what, etcd), LIFETIME, () -> {
             try {
-                return host.silences().awaitThroughStall(peer(host, connections), MAX_STALL, () -> {
-                    try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+                return host.silences().awaitThroughStall(peer(etcd), MAX_STALL, () -> {
+                    try (EtcdClient rpc = etcd.client()) {
                         return call.of(rpc);
                     }
                 });
             } catch (Failure failure) {
-                throw CrashLoopExplainer.explain(host, connections.of(host).unit(), failure)
+                throw CrashLoopExplainer.explain(host, etcd.access().unit(), failure)
                         .orElse(failure);
             }
         });
@@ -216,35 +174,35 @@ public final class ClusterQuery {
         }
     }
 
-    private static String peer(HostAccess host, MemberAccessByHost connections) {
-        return connections.of(host).unit() + " on " + host.name();
+    private static String peer(Etcd etcd) {
+        return etcd.access().unit() + " on " + etcd.host().name();
     }
 
     private record Question(String what, String host, MemberAccess access) {
-        static Question of(String what, HostAccess host, MemberAccessByHost connections) {
-            return new Question(what, host.name(), connections.of(host));
+        static Question of(String what, Etcd etcd) {
+            return new Question(what, etcd.host().name(), etcd.access());
         }
     }
 
-    private static MemberReport report(HostAccess host, MemberAccessByHost connections, Wait wait, Duration lifetime)
-            throws Failure, InterruptedException {
+    private static MemberReport report(Etcd etcd, Wait wait, Duration lifetime) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         Parallel.Piece<MemberReport> query = () -> queryMember(
                 host.name(),
-                () -> MemberConnector.open(host, connections),
-                rpc -> host.share(Question.of(STATUS, host, connections), Duration.ZERO, rpc::status),
-                rpc -> host.share(Question.of(VERSION, host, connections), Duration.ZERO, rpc::clusterVersion));
+                () -> etcd.client(),
+                rpc -> host.share(Question.of(STATUS, etcd), Duration.ZERO, rpc::status),
+                rpc -> host.share(Question.of(VERSION, etcd), Duration.ZERO, rpc::clusterVersion));
 
         return host.share(
-                Question.of(REPORT, host, connections),
+                Question.of(REPORT, etcd),
                 lifetime,
                 () -> unlessSilent(
                         host.silences(),
-                        peer(host, connections),
+                        peer(etcd),
                         host.name(),
                         wait,
                         query,
-                        failure -> CrashLoopExplainer.explain(
-                                host, connections.of(host).unit(), failure)));
+                        failure ->
+                                CrashLoopExplainer.explain(host, etcd.access().unit(), failure)));
     }
 
     /** Queries another member at its client URL, through the connection to a host of its cluster. */
@@ -254,7 +212,7 @@ public final class ClusterQuery {
         Parallel.Piece<MemberReport> query = () -> queryMember(
                 name, () -> MemberConnector.remote(via, access, url), EtcdClient::status, _ -> clusterVersion);
         return via.share(
-                List.of(Question.of(REPORT, via, access), name, url, clusterVersion, wait),
+                List.of(Question.of(REPORT, new Etcd(via, access)), name, url, clusterVersion, wait),
                 LIFETIME,
                 () -> unlessSilent(via.silences(), name + " at " + url, name, wait, query, _ -> Optional.empty()));
     }
@@ -272,7 +230,7 @@ public final class ClusterQuery {
             Parallel.Piece<MemberReport> query,
             Parallel.Work<Failure, Optional<Failure>> crashLoop)
             throws Failure, InterruptedException {
-        Optional<Failure> silence = wait == Wait.BRIEF ? silences.checkBriefly(peer, query) : Optional.empty();
+        Optional<Failure> silence = wait == Wait.FULL ? Optional.empty() : silences.checkBriefly(peer, query);
         try {
             if (silence.isPresent()) {
                 return unresponsive(host, silence.get(), true);

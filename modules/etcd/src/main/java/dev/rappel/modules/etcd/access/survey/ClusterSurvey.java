@@ -7,6 +7,8 @@ import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +17,7 @@ import java.util.function.Predicate;
 /**
  * Queries every member of one host's cluster, regardless of which hosts are in the play. Members on hosts of the play
  * are reached over SSH. Other members, such as those excluded by {@code --limit}, are reached at their client URLs
- * through this host. Members of other clusters are ignored. A member that has been silent is waited for only briefly,
- * except in {@link #ofAllMembers}.
+ * through this host. Members of other clusters are ignored.
  */
 public final class ClusterSurvey {
     /**
@@ -31,51 +32,30 @@ public final class ClusterSurvey {
      * Returns the state of the host's cluster. If the cluster cannot be identified, the state contains only the
      * report of the host's own member.
      */
-    public static ClusterState of(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    static ClusterState ofCluster(Etcd etcd, Wait wait) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         if (host.partitionHosts().size() > MAX_HOSTS_AT_ONCE) {
-            ClusterState state = withRemoteMembers(host, connections, ClusterQuery.of(List.of(host), connections));
+            ClusterState state = withRemoteMembers(etcd, etcd.survey(Scope.MEMBER, Wait.FULL), wait);
             if (!state.listed().isEmpty() && missing(state).isEmpty()) {
                 return state;
             }
         }
-        ClusterState all = ClusterQuery.ofBriefly(host.partitionHosts(), connections);
-        Optional<Long> cluster = clusterOf(host, connections, all);
+        ClusterState all = ClusterQuery.of(host.partitionHosts(), etcd.connections(), wait);
+        Optional<Long> cluster = clusterOf(etcd, all);
         List<MemberReport> own = all.reports().stream()
                 .filter(report -> report instanceof MemberReport.Answered answered
                         ? cluster.equals(Optional.of(answered.status().cluster()))
                         : report.host().equals(host.name()))
                 .toList();
-        return withRemoteMembers(host, connections, new ClusterState(own, all.controls()));
-    }
-
-    /** Like {@link ClusterQuery#at}, but also queries the members that have no host in the play. */
-    public static ClusterState beyondPlay(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        ClusterState state = ClusterQuery.atBriefly(host, connections);
-        return state.unresponsive().isEmpty() && state.isOneCluster()
-                ? withRemoteMembers(host, connections, state)
-                : state;
+        return withRemoteMembers(etcd, new ClusterState(own, all.controls()), wait);
     }
 
     /**
-     * Like {@link #beyondPlay}, but also while members of the play are down. A member is not queried remotely if it
-     * may be running on an unresponsive host, because that host would then appear not to belong to the cluster.
+     * A member is not queried remotely if it may be running on an unresponsive host, because that host would then appear
+     * not to belong to the cluster.
      */
-    public static ClusterState ofAllMembers(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return ofAllMembers(host, connections, ClusterQuery.at(host, connections), ClusterQuery.Wait.FULL);
-    }
-
-    /** Like {@link #ofAllMembers}, but waits only briefly for a member that has been silent. */
-    public static ClusterState ofAllMembersBriefly(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return ofAllMembers(host, connections, ClusterQuery.atBriefly(host, connections), ClusterQuery.Wait.BRIEF);
-    }
-
-    private static ClusterState ofAllMembers(
-            HostAccess host, MemberAccessByHost connections, ClusterState state, ClusterQuery.Wait wait)
-            throws Failure, InterruptedException {
+    static ClusterState beyondPlay(Etcd etcd, Wait wait) throws Failure, InterruptedException {
+        ClusterState state = ClusterQuery.ofPlay(etcd, wait);
         List<ListedMember> missing = missing(state);
         boolean unambiguous = state.unresponsive().stream()
                 .allMatch(report -> report.reason() == MemberReason.NOT_RUNNING
@@ -87,40 +67,39 @@ public final class ClusterSurvey {
                 .filter(member -> state.unresponsive().stream()
                         .noneMatch(report -> report.host().equals(member.name())))
                 .toList();
-        return withRemoteMembers(state.voterHost(host), connections, state, outsidePlay, wait);
+        return withRemoteMembers(etcd.on(state.voterHost(etcd.host())), state, outsidePlay, wait);
     }
 
     /** Adds the members of other clusters that answer at the client URLs of this cluster's missing members. */
-    public static ClusterState withForeignMembers(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws Failure, InterruptedException {
+    public static ClusterState withForeignMembers(Etcd etcd, ClusterState state) throws Failure, InterruptedException {
         if (!state.isOneCluster() || state.listed().isEmpty()) {
             return state;
         }
-        HostAccess via = state.voterHost(host);
+        HostAccess via = state.voterHost(etcd.host());
         long own = state.answered().getFirst().status().cluster();
         Predicate<MemberStatus> foreign = status -> status.cluster() != own;
         List<MemberReport> reports = new ArrayList<>(state.reports());
         Parallel.all(
                         missing(state),
-                        member -> remote(via, connections.of(via), state, member, foreign, ClusterQuery.Wait.BRIEF))
+                        member -> remote(via, etcd.connections().of(via), state, member, foreign, Wait.BRIEF))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.controls());
     }
 
-    /** Connects to a member that has answered {@link #ofAllMembers}, by the same route. */
-    public static EtcdClient connect(
-            HostAccess host, MemberAccessByHost connections, ClusterState state, MemberReport.Answered member)
+    /** Connects to a member that has answered a survey, by the same route. */
+    public static EtcdClient connect(Etcd etcd, ClusterState state, MemberReport.Answered member)
             throws Failure, InterruptedException {
-        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+        Optional<HostAccess> own = ClusterState.hostOf(member, etcd.host());
         if (own.isPresent()) {
-            return MemberConnector.open(own.get(), connections);
+            return etcd.on(own.get()).client();
         }
-        HostAccess via = state.voterHost(host);
+        HostAccess via = state.voterHost(etcd.host());
         Optional<String> url = state.listed().stream()
                 .filter(listed -> listed.id() == member.status().id())
                 .flatMap(listed -> state.clientUrlsFrom(via.name(), listed).stream())
                 .findFirst();
-        return MemberConnector.remote(via, connections.of(via), url.isPresent() ? url.get() : clientUrl(state, member));
+        return MemberConnector.remote(
+                via, etcd.connections().of(via), url.isPresent() ? url.get() : clientUrl(state, member));
     }
 
     /** Returns a URL at which other hosts reach a member. */
@@ -137,14 +116,13 @@ public final class ClusterSurvey {
      * Returns the ID of the host's cluster. If the host's member is unresponsive, it is assumed to belong to the only
      * cluster that is missing a member with the same name.
      */
-    private static Optional<Long> clusterOf(HostAccess host, MemberAccessByHost connections, ClusterState all)
-            throws Failure, InterruptedException {
-        Optional<MemberReport.Answered> self = all.on(host.name());
+    private static Optional<Long> clusterOf(Etcd etcd, ClusterState all) throws Failure, InterruptedException {
+        Optional<MemberReport.Answered> self = all.on(etcd.host().name());
         if (self.isPresent() || all.answered().isEmpty()) {
             return self.map(answered -> answered.status().cluster());
         }
         Optional<String> name =
-                ConfiguredMember.read(host, connections.of(host).unit()).map(ConfiguredMember::name);
+                ConfiguredMember.read(etcd.host(), etcd.access().unit()).map(ConfiguredMember::name);
         List<Long> candidates = all.answered().stream()
                 .filter(answered -> answered.members().stream()
                         .anyMatch(listed -> name.equals(Optional.of(listed.name()))
@@ -161,17 +139,12 @@ public final class ClusterSurvey {
                 .toList();
     }
 
-    private static ClusterState withRemoteMembers(HostAccess host, MemberAccessByHost connections, ClusterState state)
+    private static ClusterState withRemoteMembers(Etcd etcd, ClusterState state, Wait wait)
             throws Failure, InterruptedException {
-        return withRemoteMembers(host, connections, state, missing(state), ClusterQuery.Wait.BRIEF);
+        return withRemoteMembers(etcd, state, missing(state), wait);
     }
 
-    private static ClusterState withRemoteMembers(
-            HostAccess host,
-            MemberAccessByHost connections,
-            ClusterState state,
-            List<ListedMember> missing,
-            ClusterQuery.Wait wait)
+    private static ClusterState withRemoteMembers(Etcd etcd, ClusterState state, List<ListedMember> missing, Wait wait)
             throws Failure, InterruptedException {
         if (missing.isEmpty()) {
             return state;
@@ -181,7 +154,7 @@ public final class ClusterSurvey {
         Parallel.all(
                         missing,
                         member -> remote(
-                                host, connections.of(host), state, member, status -> status.id() == member.id(), wait))
+                                etcd.host(), etcd.access(), state, member, status -> status.id() == member.id(), wait))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.controls());
     }
@@ -192,7 +165,7 @@ public final class ClusterSurvey {
             ClusterState state,
             ListedMember member,
             Predicate<MemberStatus> wanted,
-            ClusterQuery.Wait wait)
+            Wait wait)
             throws Failure, InterruptedException {
         String clusterVersion = state.answered().getFirst().clusterVersion();
         for (String url : state.clientUrlsFrom(via.name(), member)) {

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.access.survey;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
@@ -17,7 +16,7 @@ import java.util.Locale;
  * <p>A quorum commits faster than its slowest member applies. That member's clients would wait for it, and 5,000 entries
  * behind it would get the whole database. So a batch waits for every member that is more than one batch behind.
  */
-public record EmptyEntries(HostAccess host, MemberAccessByHost connections, ClusterState cluster) {
+public record EmptyEntries(Etcd etcd, ClusterState cluster) {
     public enum Reason implements Failure.Reason {
         TOO_SLOW
     }
@@ -39,13 +38,13 @@ public record EmptyEntries(HostAccess host, MemberAccessByHost connections, Clus
      */
     public long appendUntil(long target, Countdown countdown) throws Failure, InterruptedException {
         List<EtcdClient> members = new ArrayList<>();
-        try (EtcdClient writer = MemberConnector.open(cluster.voterHost(host), connections)) {
+        try (EtcdClient writer = etcd.on(cluster.voterHost(etcd.host())).client()) {
             for (MemberReport.Answered member : cluster.answered()) {
-                members.add(ClusterSurvey.connect(host, connections, cluster, member));
+                members.add(ClusterSurvey.connect(etcd, cluster, member));
             }
             long first = awaitApplied(members, countdown);
-            Countdown appending = Countdown.stopwatch(host);
-            Countdown progress = new Countdown(host, Duration.ZERO);
+            Countdown appending = Countdown.stopwatch(etcd.host());
+            Countdown progress = new Countdown(etcd.host(), Duration.ZERO);
             long appended = 0;
             for (long index = first; index < target; index = awaitApplied(members, countdown)) {
                 long left = target - index;
@@ -59,9 +58,10 @@ public record EmptyEntries(HostAccess host, MemberAccessByHost connections, Clus
                             left));
                 }
                 if (progress.isOver()) {
-                    host.reportProgress(
-                            String.format(Locale.ROOT, "appending empty log entries %s: %,d to go", countdown, left));
-                    progress = new Countdown(host, PROGRESS_INTERVAL);
+                    etcd.host()
+                            .reportProgress(String.format(
+                                    Locale.ROOT, "appending empty log entries %s: %,d to go", countdown, left));
+                    progress = new Countdown(etcd.host(), PROGRESS_INTERVAL);
                 }
                 int count = (int) Math.min(left, BATCH);
                 writer.appendEmptyEntries(count);
@@ -82,7 +82,7 @@ public record EmptyEntries(HostAccess host, MemberAccessByHost connections, Clus
             if (countdown.isOver()) {
                 throw noSnapshot("a member has not applied the log within etcd_raft_snapshot_timeout");
             }
-            host.pause(POLL_INTERVAL);
+            etcd.host().pause(POLL_INTERVAL);
             statuses = Parallel.all(members, EtcdClient::status);
         }
         return committed;

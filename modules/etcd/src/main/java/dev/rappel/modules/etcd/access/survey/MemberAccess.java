@@ -134,7 +134,7 @@ public record MemberAccess(
 
     @Override
     public ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException {
-        MemberStatus status = ClusterQuery.status(host, this);
+        MemberStatus status = new Etcd(host, this).status();
         return new ServiceIdentity("etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
     }
 

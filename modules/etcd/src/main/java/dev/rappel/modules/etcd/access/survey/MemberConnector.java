@@ -33,9 +33,9 @@ public final class MemberConnector {
      * Returns a client for the member on this host. The connection is cached, because opening one
      * costs more than most requests, and is replaced when the member restarts.
      */
-    public static EtcdClient open(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        MemberAccess access = connections.of(host);
+    public static EtcdClient open(Etcd etcd) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        MemberAccess access = etcd.access();
 
         Optional<EtcdClient> cached = unbroken(host, access);
         if (cached.isPresent()) {
@@ -43,7 +43,7 @@ public final class MemberConnector {
         }
         RunningMemberOptions running = forConnecting(host, access);
         if (running.equals(RunningMemberOptions.NONE)) {
-            return openUncached(host, connections); // not cached: a restart would go undetected
+            return openUncached(etcd); // not cached: a restart would go undetected
         }
         return host.connectionCache()
                 .get(
@@ -51,7 +51,7 @@ public final class MemberConnector {
                         running,
                         EtcdClient.class,
                         EtcdClient::isReady,
-                        () -> EtcdClient.open(host, endpoint(host, access, running), login(host, connections, running)))
+                        () -> EtcdClient.open(host, endpoint(host, access, running), login(etcd, running)))
                 .borrow();
     }
 
@@ -61,11 +61,11 @@ public final class MemberConnector {
     }
 
     /** Opens an uncached connection to the member on this host. The caller must close it. */
-    public static EtcdClient openUncached(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        MemberAccess access = connections.of(host);
+    public static EtcdClient openUncached(Etcd etcd) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        MemberAccess access = etcd.access();
         RunningMemberOptions running = forConnecting(host, access);
-        return EtcdClient.open(host, endpoint(host, access, running), login(host, connections, running));
+        return EtcdClient.open(host, endpoint(host, access, running), login(etcd, running));
     }
 
     /** Connects from one member's host to another member, using the first member's certificates. */
@@ -87,9 +87,8 @@ public final class MemberConnector {
         return EtcdClient.open(dialer, endpoint, MemberLogins.atUrl(via, access, url));
     }
 
-    private static Optional<Login> login(HostAccess host, MemberAccessByHost connections, RunningMemberOptions running)
-            throws Failure, InterruptedException {
-        return MemberLogins.onHost(host, connections, running.process());
+    private static Optional<Login> login(Etcd etcd, RunningMemberOptions running) throws Failure, InterruptedException {
+        return MemberLogins.onHost(etcd, running.process());
     }
 
     /** Connects with a login of the caller's own. */
@@ -98,24 +97,22 @@ public final class MemberConnector {
     }
 
     /** Returns the controls of a member that has been connected to, without a query. For any other, they are its unit's. */
-    public static MemberControls controls(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return RunningMemberOptions.controls(host, connections.of(host).unit());
+    public static MemberControls controls(Etcd etcd) throws Failure, InterruptedException {
+        return RunningMemberOptions.controls(etcd.host(), etcd.access().unit());
     }
 
     /** Returns the member's data directory. */
-    public static String dataDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return running(host, connections).dataDir();
+    public static String dataDir(Etcd etcd) throws Failure, InterruptedException {
+        return running(etcd).dataDir();
     }
 
     /** Returns the options that the member runs with, by flag name. */
-    public static Map<String, String> runningOptions(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return running(host, connections).options();
+    public static Map<String, String> runningOptions(Etcd etcd) throws Failure, InterruptedException {
+        return running(etcd).options();
     }
 
-    public static String walDir(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return running(host, connections).walDir();
+    public static String walDir(Etcd etcd) throws Failure, InterruptedException {
+        return running(etcd).walDir();
     }
 
     /** Reads the running member's options, unless all connection settings were given. */
@@ -256,9 +253,9 @@ public final class MemberConnector {
     }
 
     /** Returns the member's options. They cannot change while its process keeps a connection open. */
-    static RunningMemberOptions running(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        MemberAccess access = connections.of(host);
+    static RunningMemberOptions running(Etcd etcd) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        MemberAccess access = etcd.access();
         // An endpoint that the operator has set may be a proxy, which outlives the process.
         boolean isSameProcess =
                 access.endpoint().isEmpty() && unbroken(host, access).isPresent();

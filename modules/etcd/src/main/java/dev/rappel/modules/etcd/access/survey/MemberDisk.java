@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.access.survey;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.BestEffortQuery;
@@ -33,12 +32,12 @@ public record MemberDisk(String path, long freeBytes, long sizeBytes, OptionalLo
     private static final String SCRIPT = "stat -f -c '%a %b %S %d %c %n' -- \"$@\"";
 
     /** Returns the file systems of the data directory and of a separate WAL directory, as far as they can be read. */
-    public static List<MemberDisk> of(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
+    public static List<MemberDisk> of(Etcd etcd) throws InterruptedException {
         try {
-            RunningMemberOptions running = MemberConnector.running(host, connections);
+            RunningMemberOptions running = MemberConnector.running(etcd);
             String[] directories = Stream.concat(Stream.of(running.dataDir()), running.path("wal-dir").stream())
                     .toArray(String[]::new);
-            return parse(BestEffortQuery.output(host, ScriptFactory.reading(SCRIPT, directories)));
+            return parse(BestEffortQuery.output(etcd.host(), ScriptFactory.reading(SCRIPT, directories)));
         } catch (Failure unknown) {
             return List.of();
         }

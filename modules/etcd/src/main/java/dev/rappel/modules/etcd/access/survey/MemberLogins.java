@@ -17,29 +17,31 @@ public final class MemberLogins {
     private MemberLogins() {}
 
     /** @param process identifies the member's process, whose successor needs a new token; empty if it is unknown */
-    static Optional<Login> onHost(HostAccess host, MemberAccessByHost connections, String process)
-            throws Failure, InterruptedException {
-        return login(host, connections, "", process);
+    static Optional<Login> onHost(Etcd etcd, String process) throws Failure, InterruptedException {
+        return login(etcd, "", process);
     }
 
     /** Returns the login to a member that is reached through another one's host; empty without a user. */
     public static Optional<Login> atUrl(HostAccess via, MemberAccess access, Endpoint.Url url)
             throws Failure, InterruptedException {
-        return login(via, access, url.written(), "");
+        return login(new Etcd(via, access), url.written(), "");
     }
 
-    private static Optional<Login> login(HostAccess host, MemberAccessByHost connections, String url, String process)
-            throws Failure, InterruptedException {
-        MemberAccess access = connections.of(host);
+    private static Optional<Login> login(Etcd etcd, String url, String process) throws Failure, InterruptedException {
+        MemberAccess access = etcd.access();
         if (access.credentials().isEmpty()) {
             return Optional.empty();
         }
         EtcdCredentials user = access.credentials().get();
-        TokenCache tokens = host.connectionCache()
+        TokenCache tokens = etcd.host()
+                .connectionCache()
                 .get(List.of(TokenCache.class, access, url), url, TokenCache.class, _ -> true, TokenCache::new);
         tokens.useWith(process);
         return Optional.of(new Login(
-                user, access.loginTimeout(), tokens, Optional.of(() -> newTokenOfVoter(host, connections, user))));
+                user,
+                access.loginTimeout(),
+                tokens,
+                Optional.of(() -> newTokenOfVoter(etcd.host(), etcd.connections(), user))));
     }
 
     /** A voter's cached token will not do: a learner knows only those that were issued since its start. */

@@ -31,20 +31,19 @@ public final class PendingDowngradeProbe {
      * Checks for an enabled downgrade that no member reports, retrying on the next member until the
      * answer is definite.
      */
-    public static DowngradeStatus pending(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws InterruptedException {
+    public static DowngradeStatus pending(Etcd etcd, ClusterState state) throws InterruptedException {
         if (!hidesDowngrade(state)) {
             return DowngradeStatus.OFF;
         }
-        List<HostAccess> voters = state.voters(host.partitionHosts()).stream()
+        List<HostAccess> voters = state.voters(etcd.host().partitionHosts()).stream()
                 .filter(h -> state.on(h.name()).filter(m -> compare(m) == 0).isPresent())
                 .toList();
         for (int i = 0; i < MAX_ATTEMPTS && !voters.isEmpty(); i++) {
             if (i > 0) {
-                host.pause(RETRY_DELAY);
+                etcd.host().pause(RETRY_DELAY);
             }
             HostAccess voter = voters.get(i % voters.size());
-            try (EtcdClient rpc = MemberConnector.open(voter, connections)) {
+            try (EtcdClient rpc = etcd.on(voter).client()) {
                 DowngradeStatus answer = rpc.pendingDowngrade(previousMinor(rpc.clusterVersion()));
                 if (answer != DowngradeStatus.UNKNOWN) {
                     return answer;

@@ -40,9 +40,9 @@ public final class SnapshotDownload implements AutoCloseable {
     }
 
     /** @param control a connection to the member, which the caller closes */
-    public static SnapshotDownload open(
-            HostAccess host, MemberAccessByHost connections, EtcdClient control, long databaseBytes)
+    public static SnapshotDownload open(Etcd etcd, EtcdClient control, long databaseBytes)
             throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         if (databaseBytes <= BUFFERED_BYTES) {
             return new SnapshotDownload(host.name(), control, control.borrow());
         }
@@ -53,7 +53,7 @@ public final class SnapshotDownload implements AutoCloseable {
                 return connectForDownload(address, port, deadline);
             }
         };
-        return new SnapshotDownload(host.name(), control, MemberConnector.openUncached(dialer, connections));
+        return new SnapshotDownload(host.name(), control, MemberConnector.openUncached(etcd.on(dialer)));
     }
 
     /** Returns the connection of the stream, which behind a load balancer may lead to another member than the first. */

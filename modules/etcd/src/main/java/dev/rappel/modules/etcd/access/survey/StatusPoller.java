@@ -34,12 +34,11 @@ public final class StatusPoller implements AutoCloseable {
     }
 
     /** Connects to all members, skipping those that are unreachable. */
-    public static StatusPoller of(HostAccess host, MemberAccessByHost connections, Predicate<MemberStatus> wanted)
-            throws InterruptedException {
-        StatusPoller poller = new StatusPoller(host, wanted);
-        for (HostAccess member : host.partitionHosts()) {
+    public static StatusPoller of(Etcd etcd, Predicate<MemberStatus> wanted) throws InterruptedException {
+        StatusPoller poller = new StatusPoller(etcd.host(), wanted);
+        for (HostAccess member : etcd.host().partitionHosts()) {
             try {
-                poller.clients.add(MemberConnector.open(member, connections));
+                poller.clients.add(etcd.on(member).client());
             } catch (Failure ignored) {
                 // The caller's full query reports the error.
             }

@@ -1,9 +1,6 @@
 package dev.rappel.modules.etcd.access.survey;
 
 /**
- * Module arguments that include the member connection settings. The quorum check that runs before a member is stopped
- * uses the same settings.
+ * Arguments whose connection settings also serve the quorum check before a member is stopped.
  */
-public interface WithMemberAccess {
-    MemberAccess access();
-}
+public interface WithMemberAccess extends EtcdArguments {}

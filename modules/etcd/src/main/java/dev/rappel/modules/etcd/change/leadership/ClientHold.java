@@ -13,8 +13,8 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClientSockets;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,9 +88,8 @@ public final class ClientHold {
     }
 
     /** Returns why the clients of this cluster cannot be held, as far as that shows without a change. */
-    public static Optional<String> obstacle(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
-            throws InterruptedException {
-        ClientHold hold = new ClientHold(host, connections, cluster);
+    public static Optional<String> obstacle(Etcd etcd, ClusterState cluster) throws InterruptedException {
+        ClientHold hold = new ClientHold(etcd.host(), etcd.connections(), cluster);
         try {
             var _ = Parallel.all(hold.servingHosts(), hold::voter);
             return Optional.empty();
@@ -148,7 +147,7 @@ public final class ClientHold {
         List<HostAccess> hosts = servingHosts();
         // Connect first: the tables exempt the connections that exist.
         for (HostAccess each : hosts) {
-            clients.add(MemberConnector.open(each, connections));
+            clients.add(new Etcd(each, connections).client());
         }
         var _ = Parallel.all(clients, EtcdClient::status);
         withTable = Parallel.all(hosts, this::voter);
@@ -175,7 +174,8 @@ public final class ClientHold {
 
     private Voter voter(HostAccess own) throws Failure, InterruptedException {
         long id = cluster.on(own.name()).orElseThrow().status().id();
-        return new Voter(own, new HoldTable(id, ClientSockets.filterable(own, connections, cluster.peerUrls(id))));
+        return new Voter(
+                own, new HoldTable(id, ClientSockets.filterable(new Etcd(own, connections), cluster.peerUrls(id))));
     }
 
     private static void onAll(List<Voter> voters, Function<HoldTable, String> command)

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.util.List;
 import java.util.Optional;
@@ -20,4 +21,5 @@ public record LeaderStepDownArguments(
         @ExampleValue("[etcd1, etcd2]")
         Optional<List<String>> to,
 
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {}

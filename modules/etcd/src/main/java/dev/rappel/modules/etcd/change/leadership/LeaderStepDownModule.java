@@ -14,11 +14,11 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -72,11 +72,11 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
             if (call.args().to().isPresent()) {
                 return observeLeader(host, call, call.args().to().get());
             }
-            MemberStatus status = ClusterQuery.status(host, call.args().access());
+            MemberStatus status = new Etcd(host, call.args().access()).status();
             if (!status.isLeader()) {
                 return new State(false, 0);
             }
-            try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
+            try (EtcdClient rpc = new Etcd(host, call.args().access()).client()) {
                 return new State(true, (int) rpc.members().stream()
                         .filter(m -> !m.learner() && m.id() != status.id())
                         .count());
@@ -89,7 +89,7 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
         if (to.isEmpty()) {
             return State.blocked("`to` names no host", "list the hosts that may lead, or leave `to` out for any");
         }
-        ClusterState cluster = ClusterSurvey.of(host, connections(call));
+        ClusterState cluster = Etcd.of(host, call).survey(Scope.CLUSTER, Wait.BRIEF);
         if (cluster.leader().isEmpty() && !call.runsOnce()) {
             return new State(false, 0); // the task on the leader's host may be moving it just now
         }
@@ -133,10 +133,6 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
                         .help("etcd-health.yml shows the diagnosis"));
     }
 
-    private static MemberAccessByHost connections(ModuleCall<LeaderStepDownArguments> call) {
-        return MemberAccessByHost.of(call, LeaderStepDownArguments::access);
-    }
-
     @Override
     public Change<State> diff(State state, ModuleCall<LeaderStepDownArguments> call) {
         if (state.obstacle.isPresent()) {
@@ -157,10 +153,10 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
     public Value.MapValue act(HostAccess host, ModuleCall<LeaderStepDownArguments> call, Act act)
             throws Failure, InterruptedException {
         HostAccess leader = call.runsOnce() && call.args().to().isPresent()
-                ? ClusterState.hostOf(leader(ClusterSurvey.of(host, connections(call))), host)
+                ? ClusterState.hostOf(leader(Etcd.of(host, call).survey(Scope.CLUSTER, Wait.BRIEF)), host)
                         .orElse(host)
                 : host;
-        return new LeadershipTransfer(connections(call), call.args().toVersion(), ImpactSettings.of(call))
+        return new LeadershipTransfer(MemberAccessByHost.of(call), call.args().toVersion(), ImpactSettings.of(call))
                 .from(leader, call.args().to().orElse(List.of()), host)
                 .map(successor ->
                         new ResultBuilder().put("handed_to", successor).fields())

@@ -13,8 +13,10 @@ import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberDisk;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.impact.ImpactSettings;
@@ -83,7 +85,7 @@ public record LeadershipTransfer(
      */
     Optional<String> from(HostAccess host, List<String> to, HostAccess actor) throws Failure, InterruptedException {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            ClusterState state = ClusterSurvey.of(host, connections);
+            ClusterState state = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
             Optional<MemberReport.Answered> leader =
                     state.on(host.name()).filter(s -> s.status().isLeader());
             if (leader.isEmpty()) {
@@ -100,7 +102,7 @@ public record LeadershipTransfer(
                             .why("no other voter " + (to.isEmpty() ? "" : "in `to` ") + "is healthy")
                             .help("start the other members first"));
             actor.reportProgress("transferring leadership to " + successor.host());
-            try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            try (EtcdClient rpc = new Etcd(host, connections).client()) {
                 long id = successor.status().id();
                 Parallel.Piece<Boolean> transfer =
                         () -> tryTransfer(host, rpc, id, leader.get().status().raftTerm());
@@ -134,7 +136,7 @@ public record LeadershipTransfer(
      */
     public String request(HostAccess host, ClusterState cluster, MemberReport.Answered leader, long successor)
             throws Failure, InterruptedException {
-        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, leader)) {
+        try (EtcdClient rpc = ClusterSurvey.connect(new Etcd(host, connections), cluster, leader)) {
             Parallel.Piece<Boolean> transfer = () -> {
                 rpc.moveLeader(successor);
                 return true;
@@ -161,7 +163,7 @@ public record LeadershipTransfer(
                 .toList();
         return Parallel.all(others, voter -> {
                     long dbBytes = state.on(voter.name()).orElseThrow().status().dbSize();
-                    return MemberDisk.of(voter, connections).stream()
+                    return MemberDisk.of(new Etcd(voter, connections)).stream()
                             .filter(disk -> disk.isNearlyFull(dbBytes))
                             .map(_ -> voter.name())
                             .findAny();

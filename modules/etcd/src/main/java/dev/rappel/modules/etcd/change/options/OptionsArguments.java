@@ -5,6 +5,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.CommaSeparated;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,7 +29,8 @@ public record OptionsArguments(
         @ExampleValue("https://10.0.0.14:2380")
         String peerUrls,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
 
     List<String> wantedPeerUrls() {
         return CommaSeparated.split(List.of(peerUrls));

@@ -13,7 +13,7 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.format.config.ConfigSetting;
 import dev.rappel.modules.etcd.format.config.ConfigTranslation;
 import dev.rappel.modules.etcd.format.config.ConfigTranslation.FileChange;
@@ -67,8 +67,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
     /** Asks, for a plan, whether the state of the peers allows a restart. */
     @FunctionalInterface
     public interface PeerCheck {
-        Optional<HostProblem> denial(
-                HostAccess host, Member member, MemberAccessByHost connections, List<String> peerUrls)
+        Optional<HostProblem> denial(Etcd etcd, Member member, List<String> peerUrls)
                 throws Failure, InterruptedException;
     }
 
@@ -121,14 +120,14 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
                 .map(option -> "--" + option.getKey() + "=" + option.getValue())
                 .toList();
-        MemberAccessByHost connections = MemberAccessByHost.of(call, OptionsArguments::access);
+        Etcd etcd = Etcd.of(host, call);
         return new State(
                 member,
                 options.containsKey(PeerUrlCheck.OPTION)
-                        ? PeerUrlCheck.listed(host, connections, call.args().wantedPeerUrls())
+                        ? PeerUrlCheck.listed(etcd, call.args().wantedPeerUrls())
                         : Optional.empty(),
                 BinaryTrial.rejection(host, member.etcd().orElseThrow().location(), flags),
-                peerCheck.denial(host, member, connections, call.args().wantedPeerUrls()));
+                peerCheck.denial(etcd, member, call.args().wantedPeerUrls()));
     }
 
     @Override

@@ -34,9 +34,10 @@ import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.RevisionAndTerm;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.JournalExplainer;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
@@ -127,7 +128,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         List<String> peerUrls = call.args().wantedPeerUrls();
         RestartNeed state = RestartNeed.of(member);
         // A run that was killed between the restart and the update repeats both, so that one guard check covers them.
-        if (state.isFresh() && new PeerUrlUpdate(host, connections(call), member, peerUrls).isNeeded()) {
+        if (state.isFresh() && new PeerUrlUpdate(host, MemberAccessByHost.of(call), member, peerUrls).isNeeded()) {
             state = new RestartNeed(member, false, true);
         }
         if (call.args().readOnly()) {
@@ -139,46 +140,40 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         return state.isFresh() && !call.args().always()
                 ? state
                 : state.withDenial(
-                        plannedDenial(host, member, connections(call), peerUrls).map(RestartNeed.Denial::new));
+                        plannedDenial(Etcd.of(host, call), member, peerUrls).map(RestartNeed.Denial::new));
     }
 
     /** Makes the start checks where no act of this module follows. The service guard makes them before its acts. */
     private static StartFindings check(HostAccess host, Member member, ModuleCall<MemberRestartArguments> call)
             throws Failure, InterruptedException {
         return StartChecks.run(
-                host,
+                Etcd.of(host, call),
                 MemberStart.of(Occasion.START, member)
                         .with(MemberStart.Trait.STRICT)
                         .with(
                                 MemberStart.Trait.ASSUME_MOUNTED,
                                 MountSettings.of(call).assumeMounted())
-                        .withPeerUrls(call.args().wantedPeerUrls()),
-                connections(call));
+                        .withPeerUrls(call.args().wantedPeerUrls()));
     }
 
     /** Returns why the guards would deny the restart, apart from the quorum, which the plan asks them about. */
-    public static Optional<HostProblem> plannedDenial(
-            HostAccess host, Member member, MemberAccessByHost connections, List<String> peerUrls)
+    public static Optional<HostProblem> plannedDenial(Etcd etcd, Member member, List<String> peerUrls)
             throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         // In a run the guards make these queries, right before the restart.
         if (!host.isPlanning() || member.process().isEmpty()) {
             return Optional.empty();
         }
-        ClusterState cluster = ClusterQuery.atBriefly(host, connections);
+        ClusterState cluster = etcd.survey(Scope.PLAY, Wait.BRIEF);
         Optional<HostProblem> obstacle =
-                new PeerUrlUpdate(host, connections, member, peerUrls).plannedObstacle(cluster);
+                new PeerUrlUpdate(host, etcd.connections(), member, peerUrls).plannedObstacle(cluster);
         if (obstacle.isPresent() || !cluster.hasQuorum()) {
             return obstacle;
         }
-        List<ClusterProblem> isolated =
-                PeerConnections.working(host, connections, cluster).isolatedPeers(host);
+        List<ClusterProblem> isolated = PeerConnections.working(etcd, cluster).isolatedPeers(host);
         return isolated.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new HostProblem(ClusterProblem.seen(isolated), ClusterProblem.help(isolated)));
-    }
-
-    private static MemberAccessByHost connections(ModuleCall<MemberRestartArguments> call) {
-        return MemberAccessByHost.of(call, MemberRestartArguments::access);
     }
 
     /** Predicts whether the member needs a restart once earlier tasks have changed its binary or configuration. */
@@ -292,7 +287,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     public Value.MapValue act(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         if (LeadershipTransfer.is(act)) {
-            var _ = new LeadershipTransfer(connections(call), installed(host, call), ImpactSettings.of(call))
+            var _ = new LeadershipTransfer(MemberAccessByHost.of(call), installed(host, call), ImpactSettings.of(call))
                     .from(host);
             return ModuleCall.nothing();
         }
@@ -325,7 +320,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 act.subject() + (act.startsService() ? " started" : " restarted") + ", serving " + version + notes);
         requireNoNewAlarm(host, call, known);
         if (act.startsService()) { // the service guard verifies a restart
-            PeerConnections.afterStart(host, connections(call), ClusterSurvey.of(host, connections(call)))
+            PeerConnections.afterStart(Etcd.of(host, call), Etcd.of(host, call).survey(Scope.CLUSTER, Wait.BRIEF))
                     .verify(host, quorumTimeout);
         }
         return ModuleCall.nothing();
@@ -335,7 +330,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             throws Failure, InterruptedException {
         return new PeerUrlUpdate(
                 host,
-                connections(call),
+                MemberAccessByHost.of(call),
                 discovery.on(host, call.args().access().unit()),
                 call.args().wantedPeerUrls());
     }
@@ -390,7 +385,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         if (configured.isPresent()) {
             return configured.get();
         }
-        return ClusterQuery.atBriefly(host, connections(call)).alarms()::contains;
+        return Etcd.of(host, call).survey(Scope.PLAY, Wait.BRIEF).alarms()::contains;
     }
 
     /**
@@ -400,15 +395,14 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     private static void requireNoNewAlarm(
             HostAccess host, ModuleCall<MemberRestartArguments> call, Predicate<MemberAlarm> known)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = connections(call);
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        Etcd etcd = Etcd.of(host, call);
+        try (EtcdClient rpc = etcd.client()) {
             rpc.leases().nudge();
             return; // etcd grants no lease while any alarm is active
         } catch (Failure refused) {
             // Look for an alarm below. Without one, this may be a learner, which rejects writes.
         }
-        List<ClusterProblem> newAlarms =
-                ClusterHealthCheck.alarms(ClusterQuery.atBriefly(host, connections), known.negate());
+        List<ClusterProblem> newAlarms = ClusterHealthCheck.alarms(etcd.survey(Scope.PLAY, Wait.BRIEF), known.negate());
         if (!newAlarms.isEmpty()) {
             throw ClusterProblem.failure(
                     Failure.Kind.FAILED, "an alarm was raised after " + host.name() + " was restarted", newAlarms);
@@ -424,7 +418,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(host, PlannedMemberStart.of(act).time());
         while (true) {
-            try (EtcdClient rpc = MemberConnector.open(host, args.access());
+            try (EtcdClient rpc = new Etcd(host, args.access()).client();
                     Parallel.Pending<RevisionAndTerm> read = Parallel.start(() -> rpc.read(READ_TIMEOUT))) {
                 MemberStatus status = rpc.status();
                 var _ = status.learner() ? rpc.serializableRead(READ_TIMEOUT) : read.get();
@@ -560,12 +554,13 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             return new GuardVerdict.Denied(obstacle.get().what(), obstacle.get().help(), ModuleCall.nothing());
         }
         return RestartGuard.of(call.args(), PlannedMemberStart.of(act).next())
-                .evaluate(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+                .evaluate(host, () -> Etcd.of(host, call).survey(Scope.BEYOND_PLAY, Wait.BRIEF));
     }
 
     @Override
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
-        return RestartPreconditions.evaluateRollback(ClusterSurvey.beyondPlay(host, connections(call)), host.name());
+        return RestartPreconditions.evaluateRollback(
+                Etcd.of(host, call).survey(Scope.BEYOND_PLAY, Wait.BRIEF), host.name());
     }
 }

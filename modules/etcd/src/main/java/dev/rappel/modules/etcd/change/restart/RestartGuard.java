@@ -5,13 +5,13 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.cluster.quorum.PeerRecovery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,6 @@ public record RestartGuard(
     /** Long enough that a brief disk stall on a peer does not abort a rolling restart. */
     static final Duration DEFAULT_QUORUM_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-
     static RestartGuard of(MemberRestartArguments args, Optional<VersionNumber> next) {
         return new RestartGuard(
                 args.quorumTimeout().orElse(DEFAULT_QUORUM_TIMEOUT),
@@ -48,21 +46,18 @@ public record RestartGuard(
     }
 
     public GuardVerdict evaluate(HostAccess host, ClusterQuery.StateQuery probe) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(host, quorumTimeout);
-        while (true) {
-            ClusterState state = probe.query();
-            GuardVerdict verdict = RestartPreconditions.evaluate(state, host.name());
-            if (!(verdict instanceof GuardVerdict.Denied denied)) {
-                return newAlarm(state, host.name()).orElse(verdict);
-            } else if (denied.reason() == GuardVerdict.Reason.LEADER) {
-                // No earlier task has transferred leadership, or the member has become the leader again.
-                return newAlarm(state, host.name()).orElseGet(() -> LeadershipTransfer.asRemedy(denied, next));
-            } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY || countdown.isOver()) {
-                return verdict;
-            }
-            host.reportProgress("waiting for the other members " + countdown + ": " + denied.why());
-            host.pause(RETRY_INTERVAL);
+        return PeerRecovery.await(host, quorumTimeout, () -> evaluate(probe.query(), host.name()));
+    }
+
+    private GuardVerdict evaluate(ClusterState state, String host) {
+        GuardVerdict verdict = RestartPreconditions.evaluate(state, host);
+        if (!(verdict instanceof GuardVerdict.Denied denied)) {
+            return newAlarm(state, host).orElse(verdict);
         }
+        // No earlier task has transferred leadership, or the member has become the leader again.
+        return denied.reason() == GuardVerdict.Reason.LEADER
+                ? newAlarm(state, host).orElseGet(() -> LeadershipTransfer.asRemedy(denied, next))
+                : verdict;
     }
 
     /**

@@ -49,8 +49,7 @@ public record StopExposedModule(MemberDiscovery discovery)
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberStopArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            EmptyPasswords found = EmptyPasswords.find(
-                    host.partitionHosts(), MemberAccessByHost.of(call, MemberStopArguments::access));
+            EmptyPasswords found = EmptyPasswords.find(host.partitionHosts(), MemberAccessByHost.of(call));
             return new State(
                     found.exposes(host.name())
                             ? Optional.of(

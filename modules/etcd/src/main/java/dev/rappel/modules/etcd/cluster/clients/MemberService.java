@@ -1,9 +1,8 @@
 package dev.rappel.modules.etcd.cluster.clients;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.RunningTls;
 import dev.rappel.modules.etcd.format.config.EtcdOptions;
@@ -86,13 +85,12 @@ public record MemberService(
     }
 
     /** Returns the service of the member that runs on a host, without authentication. */
-    public static MemberService running(HostAccess host, MemberAccessByHost connections, String version)
-            throws Failure, InterruptedException {
-        Map<String, String> options = MemberConnector.runningOptions(host, connections);
+    public static MemberService running(Etcd etcd, String version) throws Failure, InterruptedException {
+        Map<String, String> options = MemberConnector.runningOptions(etcd);
         return of(
                 VersionNumber.parse(version),
                 name -> Optional.ofNullable(options.get(name)).filter(value -> !value.isEmpty()),
-                RunningTls.forClients(host, connections.of(host).unit()));
+                RunningTls.forClients(etcd.host(), etcd.access().unit()));
     }
 
     public boolean has(Feature feature) {

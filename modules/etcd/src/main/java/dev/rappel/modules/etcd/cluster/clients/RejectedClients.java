@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.cluster.clients.Rejection.Cause;
@@ -66,11 +67,10 @@ public record RejectedClients(MemberAccessByHost connections, ClusterState clust
     }
 
     private ClusterChange.MemberChange member(HostAccess on) throws Failure, InterruptedException {
-        Map<String, String> options = MemberConnector.runningOptions(on, connections);
-        StoredAuth auth = StoredAuth.on(on, connections);
+        Map<String, String> options = MemberConnector.runningOptions(new Etcd(on, connections));
+        StoredAuth auth = StoredAuth.on(new Etcd(on, connections));
         MemberService service = MemberService.running(
-                        on,
-                        connections,
+                        new Etcd(on, connections),
                         cluster.on(on.name()).orElseThrow().status().version())
                 .withUsers(new MemberService.Users(
                         auth.rules(), (user, password) -> StoredAuth.matches(auth.hash(user), password)));

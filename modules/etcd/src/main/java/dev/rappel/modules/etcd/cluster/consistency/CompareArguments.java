@@ -5,6 +5,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 
 /** Arguments of {@code etcd.compare}. */
@@ -23,4 +24,5 @@ public record CompareArguments(
         boolean values,
 
         @FlattenedRecord HashTimeout hash,
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {}

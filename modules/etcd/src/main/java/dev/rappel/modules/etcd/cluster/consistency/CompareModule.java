@@ -16,7 +16,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -66,9 +68,9 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
         if (call.done().isPresent()) {
             return new ObservationMethod.Known<>(new State.Finished());
         }
-        MemberAccessByHost connections = MemberAccessByHost.of(call, CompareArguments::access);
-        return new ObservationMethod.Direct<>(host -> new State.Unhashed(
-                new DataComparator(host, connections).revisions(ClusterSurvey.ofAllMembers(host, connections))));
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
+        return new ObservationMethod.Direct<>(host -> new State.Unhashed(new DataComparator(new Etcd(host, connections))
+                .revisions(new Etcd(host, connections).survey(Scope.BEYOND_PLAY, Wait.FULL))));
     }
 
     @Override
@@ -99,7 +101,7 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<CompareArguments> call, Act act)
             throws Failure, InterruptedException {
-        DataComparison comparison = new DataComparator(host, MemberAccessByHost.of(call, CompareArguments::access))
+        DataComparison comparison = new DataComparator(Etcd.of(host, call))
                 .compareOncePerRun(new ComparisonRequest(
                         call.args().values() ? ComparisonPurpose.BEFORE_CHANGE : ComparisonPurpose.ROLLBACK,
                         HashSettings.of(call, call.args().hash().hashTimeout())));

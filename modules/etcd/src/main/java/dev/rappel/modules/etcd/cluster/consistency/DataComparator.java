@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.cluster.consistency;
 
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.NoteKind;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -13,7 +12,9 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.cluster.impact.ComparisonWay;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  *
  * @param host the host that the task runs on
  */
-public record DataComparator(HostAccess host, MemberAccessByHost connections) {
+public record DataComparator(Etcd etcd) {
     /** Enough for {@link RevisionReadings#CONFIRMATIONS} under load, where a follower applies a few readings late. */
     private static final int MAX_READINGS = 8;
 
@@ -50,7 +51,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
      * cluster also share the comparison.
      */
     public DataComparison revisions(ClusterState cluster) throws Failure, InterruptedException {
-        return host.share(List.of("revisions", cluster), REVISIONS_LIFETIME, () -> readRevisions(cluster));
+        return etcd.host().share(List.of("revisions", cluster), REVISIONS_LIFETIME, () -> readRevisions(cluster));
     }
 
     private DataComparison readRevisions(ClusterState cluster) throws InterruptedException {
@@ -77,7 +78,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     /** Returns consecutive statuses of a member, beginning with the one that it has already reported. */
     private List<MemberStatus> read(ClusterState cluster, MemberReport.Answered member) throws InterruptedException {
         List<MemberStatus> statuses = new ArrayList<>(List.of(member.status()));
-        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member)) {
+        try (EtcdClient rpc = ClusterSurvey.connect(etcd, cluster, member)) {
             while (statuses.size() < MAX_READINGS) {
                 MemberStatus status = rpc.status();
                 if (status.id() != member.status().id()) {
@@ -104,13 +105,13 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
 
     /** Compares the voters, including those that have no host in the play. Learners serve no hashes. */
     public DataComparison compare(ComparisonRequest request) throws Failure, InterruptedException {
-        ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
+        ClusterState cluster = etcd.survey(Scope.BEYOND_PLAY, Wait.FULL);
         return latest(cluster).get(_ -> false, request.purpose(), () -> compare(cluster, request));
     }
 
     /** Like {@link #compare}, but reuses a comparison of this run, unless members that differed have been removed. */
     public DataComparison compareOncePerRun(ComparisonRequest request) throws Failure, InterruptedException {
-        ClusterState cluster = ClusterSurvey.ofAllMembers(host, connections);
+        ClusterState cluster = etcd.survey(Scope.BEYOND_PLAY, Wait.FULL);
         return latest(cluster)
                 .get(
                         earlier -> !earlier.isDiverged()
@@ -143,7 +144,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
                 .map(member -> member.status().cluster())
                 .distinct()
                 .toList();
-        return host.runScoped(id, LatestComparison.class, LatestComparison::new);
+        return etcd.host().runScoped(id, LatestComparison.class, LatestComparison::new);
     }
 
     private DataComparison compare(ClusterState cluster, ComparisonRequest request) throws InterruptedException {
@@ -165,7 +166,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
             return gentle.get();
         }
         DataComparison byHash =
-                new HashRound(host, connections, cluster, request.settings().timeout()).run(voters, !request.isQuick());
+                new HashRound(etcd, cluster, request.settings().timeout()).run(voters, !request.isQuick());
         List<DataComparison.Group> groups = byHash.groups().isEmpty() && byRevision.isDiverged()
                 ? byRevision.groups()
                 : Stream.concat(byHash.groups().stream(), setApart.stream()).toList();
@@ -181,7 +182,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
                 || (HashCost.isNegligible(members) && impact.maxStall().isEmpty())) {
             return Optional.empty();
         }
-        try (Voters voters = Voters.connect(host, connections, cluster, members)) {
+        try (Voters voters = Voters.connect(etcd, cluster, members)) {
             List<HashCost> costs = voters.ask(voter -> cost(voter, request));
             List<ComparisonWay> ways = ComparisonWay.choose(request.purpose(), costs, impact.negligibleStall());
             if (ways.getFirst() == ComparisonWay.HASH_KV) {
@@ -191,12 +192,17 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
                 var _ = voters.ask(voter -> prefetch(voter, request));
             }
             Optional<DataComparison> agreement = new GentleComparison(
-                            host, cluster, voters, request, costs.getFirst().bytesPerRevision())
+                            etcd.host(),
+                            cluster,
+                            voters,
+                            request,
+                            costs.getFirst().bytesPerRevision())
                     .run(ways);
             if (agreement.isEmpty()) {
-                host.reportNote(
-                        STALLS.of("only etcd's own hash can settle the comparison, and it stalls each member for about "
-                                + ForecastText.seconds(HashCost.longestStall(costs))));
+                etcd.host()
+                        .reportNote(STALLS.of(
+                                "only etcd's own hash can settle the comparison, and it stalls each member for about "
+                                        + ForecastText.seconds(HashCost.longestStall(costs))));
             }
             return agreement;
         } catch (Failure failure) {
@@ -223,8 +229,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
     }
 
     private long prefetch(Voters.Voter voter, ComparisonRequest request) throws InterruptedException {
-        return DatabasePrefetch.run(
-                host, connections, voter.member(), request.settings().timeout());
+        return DatabasePrefetch.run(etcd, voter.member(), request.settings().timeout());
     }
 
     /** Like {@link #check}, for a {@link ComparisonPurpose#DECISION}. */

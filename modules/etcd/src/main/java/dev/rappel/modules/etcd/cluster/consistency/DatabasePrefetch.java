@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
@@ -39,10 +40,11 @@ final class DatabasePrefetch {
      *
      * @return how many bytes did not stay cached; 0 if that is unknown
      */
-    static long run(HostAccess host, MemberAccessByHost connections, MemberReport.Answered member, Duration deadline)
-            throws InterruptedException {
-        Optional<HostAccess> own = ClusterState.hostOf(member, host);
-        return own.isPresent() ? run(own.get(), connections, member.status().dbSize(), deadline) : 0;
+    static long run(Etcd etcd, MemberReport.Answered member, Duration deadline) throws InterruptedException {
+        Optional<HostAccess> own = ClusterState.hostOf(member, etcd.host());
+        return own.isPresent()
+                ? run(own.get(), etcd.connections(), member.status().dbSize(), deadline)
+                : 0;
     }
 
     static long run(HostAccess member, MemberAccessByHost connections, long databaseBytes, Duration deadline)
@@ -51,7 +53,7 @@ final class DatabasePrefetch {
             return 0;
         }
         try {
-            Script read = ScriptFactory.reading(READ, deadline, MemberConnector.dataDir(member, connections));
+            Script read = ScriptFactory.reading(READ, deadline, MemberConnector.dataDir(new Etcd(member, connections)));
             long fetched = 0;
             for (int pass = 1; pass <= MAX_PASSES; pass++) {
                 String count = BestEffortQuery.output(member, read).strip();

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.cluster.consistency;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
@@ -12,7 +11,7 @@ import dev.rappel.modules.etcd.access.rpc.TimeLimitHelp;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ import java.util.stream.Collectors;
  *
  * @param timeout how long each member may take
  */
-record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState cluster, Duration timeout) {
+record HashRound(Etcd etcd, ClusterState cluster, Duration timeout) {
     /**
      * The revision number that requests a hash of all of a member's data, which etcd always recomputes. For the
      * revision of a compaction, a member may instead return the hash that it cached then, and a member that has
@@ -62,8 +61,8 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
      * @param waits whether a compaction is worth waiting for
      */
     DataComparison run(List<MemberReport.Answered> voters, boolean waits) throws InterruptedException {
-        host.reportProgress("comparing the data of the members");
-        Countdown countdown = new Countdown(host, waits ? COMPACTION_TIMEOUT : Duration.ZERO);
+        etcd.host().reportProgress("comparing the data of the members");
+        Countdown countdown = new Countdown(etcd.host(), waits ? COMPACTION_TIMEOUT : Duration.ZERO);
         long settled = 0;
         for (int number = 1; number <= MIN_ATTEMPTS || !countdown.isOver(); number++) {
             Optional<Attempt> attempt = attempt(voters);
@@ -72,9 +71,9 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
                             || attempt.get().compacted() <= settled)) {
                 return attempt.get().comparison();
             }
-            host.pause(RETRY_INTERVAL);
+            etcd.host().pause(RETRY_INTERVAL);
             if (attempt.isEmpty()) {
-                host.reportProgress("the data was compacted during the comparison: comparing it again");
+                etcd.host().reportProgress("the data was compacted during the comparison: comparing it again");
             } else if (awaitCompactions(voters, countdown)) {
                 settled = attempt.get().compacted();
             }
@@ -90,7 +89,7 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
 
     private boolean awaitCompactions(List<MemberReport.Answered> members, Countdown countdown)
             throws InterruptedException {
-        try (Voters voters = Voters.connect(host, connections, cluster, members)) {
+        try (Voters voters = Voters.connect(etcd, cluster, members)) {
             return voters.awaitCompactions(countdown);
         } catch (Failure noMetrics) {
             return true; // Then only the repetition shows that the difference lasts.
@@ -139,7 +138,7 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
     private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
         try (EtcdClient rpc = connect(voter)) {
             // Directly before the hash, because the host may evict the pages while another member hashes.
-            long _ = DatabasePrefetch.run(host, connections, voter, timeout);
+            long _ = DatabasePrefetch.run(etcd, voter, timeout);
             DataHash hash = rpc.hash(revision, timeout);
             DataCalls.requireSameMember(voter.status().id(), hash.member());
             return hash;
@@ -147,7 +146,7 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
     }
 
     private EtcdClient connect(MemberReport.Answered voter) throws Failure, InterruptedException {
-        return ClusterSurvey.connect(host, connections, cluster, voter);
+        return ClusterSurvey.connect(etcd, cluster, voter);
     }
 
     private static ClusterProblem obstacle(MemberReport.Answered voter, Failure failure) {

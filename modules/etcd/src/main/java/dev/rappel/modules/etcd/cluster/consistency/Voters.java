@@ -9,7 +9,7 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,13 +37,12 @@ final class Voters implements AutoCloseable {
         this.host = host;
     }
 
-    static Voters connect(
-            HostAccess host, MemberAccessByHost connections, ClusterState cluster, List<MemberReport.Answered> members)
+    static Voters connect(Etcd etcd, ClusterState cluster, List<MemberReport.Answered> members)
             throws Failure, InterruptedException {
-        Voters open = new Voters(host);
+        Voters open = new Voters(etcd.host());
         try {
             for (MemberReport.Answered member : members) {
-                open.voters.add(new Voter(member, ClusterSurvey.connect(host, connections, cluster, member)));
+                open.voters.add(new Voter(member, ClusterSurvey.connect(etcd, cluster, member)));
             }
             return open;
         } catch (Failure | InterruptedException e) {

@@ -9,9 +9,9 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
@@ -37,11 +37,7 @@ import java.util.stream.Stream;
  * @param excludedHosts those that the play's pattern matches, but that the play leaves out
  */
 public record ClusterExaminer(
-        HostAccess host,
-        MemberAccessByHost connections,
-        MemberDiscovery discovery,
-        Set<String> excludedHosts,
-        DiagnosisSettings settings) {
+        Etcd etcd, MemberDiscovery discovery, Set<String> excludedHosts, DiagnosisSettings settings) {
     /** How long a health check's diagnosis stands for that of its command. */
     private static final Duration LIFETIME = Duration.ofSeconds(10);
 
@@ -53,10 +49,9 @@ public record ClusterExaminer(
 
     /** Returns the diagnosis that a task has just {@linkplain #publish published}, or else a new one. */
     public Diagnosis diagnose(Optional<HashSettings> hashing) throws Failure, InterruptedException {
-        return host.share(key(), LIFETIME, () -> {
-            SplitCheck check =
-                    SplitCheck.of(host, connections, () -> ClusterSurvey.ofAllMembersBriefly(host, connections));
-            DataComparator data = new DataComparator(host, connections);
+        return etcd.host().share(key(), LIFETIME, () -> {
+            SplitCheck check = SplitCheck.of(etcd, () -> etcd.survey(Scope.BEYOND_PLAY, Wait.BRIEF));
+            DataComparator data = new DataComparator(etcd);
             return Diagnosis.of(examine(
                     check,
                     List.of(),
@@ -65,21 +60,21 @@ public record ClusterExaminer(
     }
 
     public Diagnosis publish(Diagnosis diagnosis) throws Failure, InterruptedException {
-        return host.share(key(), Duration.ZERO, () -> diagnosis);
+        return etcd.host().share(key(), Duration.ZERO, () -> diagnosis);
     }
 
     private Object key() {
         return List.of(
                 Diagnosis.class,
-                host.partitionHosts().stream().map(HostAccess::name).collect(Collectors.toSet()));
+                etcd.host().partitionHosts().stream().map(HostAccess::name).collect(Collectors.toSet()));
     }
 
     /** @param known problems that the caller has found */
     public ClusterEvidence examine(SplitCheck check, List<ClusterProblem> known, Comparison compare)
             throws Failure, InterruptedException {
         ClusterState cluster = check.cluster();
-        List<ListedMember> listed = KnownMembers.find(host, connections, cluster);
-        List<String> unreachable = host.unreachableHosts();
+        List<ListedMember> listed = KnownMembers.find(etcd, cluster);
+        List<String> unreachable = etcd.host().unreachableHosts();
         var reach = new ClusterEvidence.Reach(
                 excludedHosts.stream()
                         .filter(name -> !unreachable.contains(name))
@@ -97,7 +92,7 @@ public record ClusterExaminer(
                     new DataComparison(cluster, List.of(), List.of()),
                     hosts(cluster));
         }
-        LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
+        LeaderlessMembers leaderless = LeaderlessMembers.find(etcd, cluster);
         List<ClusterProblem> undialable = cluster.healthyVoters().isEmpty() ? leaderless.causes() : undialable(cluster);
         List<ClusterProblem> problems = new ArrayList<>(known);
         problems.addAll(undialable);
@@ -106,7 +101,7 @@ public record ClusterExaminer(
         problems.addAll(comparison.problems());
         List<HostEvidence> hosts = problems.isEmpty() ? List.of() : hosts(cluster);
         Set<String> strays = cluster.unresponsive().stream().anyMatch(report -> report.reason() == MemberReason.UNKNOWN)
-                ? ClusterQuery.strayMembers(host, connections).keySet()
+                ? ClusterQuery.strayMembers(etcd).keySet()
                 : Set.of();
         return new ClusterEvidence(
                 cluster,
@@ -126,14 +121,14 @@ public record ClusterExaminer(
     /** Established connections hide these faults until the next restart. */
     private List<ClusterProblem> undialable(ClusterState cluster) throws Failure, InterruptedException {
 
-        List<HostAccess> voters = cluster.voters(host.partitionHosts());
+        List<HostAccess> voters = cluster.voters(etcd.host().partitionHosts());
         // A member that nobody can dial has a broken connection with any voter.
         if (!cluster.isOneCluster()
                 || voters.isEmpty()
-                || PeerConnections.all(voters.getFirst(), connections, cluster).allWork(host)) {
+                || PeerConnections.all(etcd.on(voters.getFirst()), cluster).allWork(etcd.host())) {
             return List.of();
         }
-        List<ClusterProblem> isolated = PeerConnections.isolatedVoters(host, connections, cluster);
+        List<ClusterProblem> isolated = PeerConnections.isolatedVoters(etcd, cluster);
         // A failed probe counts only beside one that works. These two causes tend to affect all members at once.
         return !isolated.isEmpty()
                 ? isolated
@@ -169,7 +164,7 @@ public record ClusterExaminer(
     private List<ClusterProblem> expiredPeerFiles(HostAccess voter) throws InterruptedException {
         try {
             return examinerOf(voter)
-                    .expired(discovery.on(voter, connections.of(voter).unit()))
+                    .expired(discovery.on(voter, etcd.connections().of(voter).unit()))
                     .stream()
                     .filter(HostEvidence.ExpiredFile::forPeers)
                     .map(file -> new ClusterProblem(
@@ -183,11 +178,11 @@ public record ClusterExaminer(
     }
 
     private HostExaminer examinerOf(HostAccess examined) {
-        return new HostExaminer(examined, connections, discovery, settings.searchTimeout());
+        return new HostExaminer(etcd.on(examined), discovery, settings.searchTimeout());
     }
 
     private List<HostEvidence> hosts(ClusterState cluster) throws Failure, InterruptedException {
-        return Parallel.all(host.partitionHosts(), each -> {
+        return Parallel.all(etcd.host().partitionHosts(), each -> {
             Optional<MemberReport.Unresponsive> silent = cluster.unresponsive().stream()
                     .filter(report -> report.host().equals(each.name()))
                     .findFirst();
@@ -201,7 +196,7 @@ public record ClusterExaminer(
     }
 
     private Set<String> ahead(ClusterState cluster, List<HostEvidence> hosts) throws Failure, InterruptedException {
-        List<HostAccess> voters = cluster.voters(host.partitionHosts());
+        List<HostAccess> voters = cluster.voters(etcd.host().partitionHosts());
         long seen = cluster.healthyVoters().stream()
                 .mapToLong(voter -> voter.status().revision())
                 .max()
@@ -221,7 +216,7 @@ public record ClusterExaminer(
     }
 
     private OptionalLong currentRevision(HostAccess voter) throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(voter, connections)) {
+        try (EtcdClient rpc = etcd.on(voter).client()) {
             return OptionalLong.of(rpc.status().revision());
         } catch (Failure unavailable) {
             return OptionalLong.empty();

@@ -1,13 +1,12 @@
 package dev.rappel.modules.etcd.cluster.diagnosis;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.probe.Activity;
 import dev.rappel.modules.etcd.access.probe.Deployment;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.PeerListener;
 import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
@@ -40,27 +39,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the evidence on one host. What cannot be read is unknown. */
-record HostExaminer(
-        HostAccess host, MemberAccessByHost connections, MemberDiscovery discovery, Duration searchTimeout) {
+record HostExaminer(Etcd etcd, MemberDiscovery discovery, Duration searchTimeout) {
     /** Their findings about a member that is down are guesses, which {@link DataEvidence} replaces. */
     private static final Set<StartCheck> DATA_CHECKS = Set.of(StartCheck.DATA_DIR, StartCheck.WAL_DIR);
 
     /** @param crashing whether a process that is found will not last */
     HostEvidence examine(boolean crashing) throws InterruptedException {
         try {
-            Member member = discovery.on(host, connections.of(host).unit());
+            Member member = discovery.on(etcd.host(), etcd.access().unit());
             boolean notFound = member.process().isEmpty()
                     && (!member.isDeployed() || member.activity().isActive());
             boolean masked = member.deployment().state().enablement() == Deployment.Enablement.MASKED;
             if (!member.host().isRoot()
                     || (notFound && !masked && member.host().otherInstances().anyOnHost())) {
-                return HostEvidence.without(host.name(), HostEvidence.Presence.UNKNOWN);
+                return HostEvidence.without(etcd.host().name(), HostEvidence.Presence.UNKNOWN);
             } else if (member.deployment() instanceof Deployment.Absent) {
-                return HostEvidence.without(host.name(), HostEvidence.Presence.ABSENT);
+                return HostEvidence.without(etcd.host().name(), HostEvidence.Presence.ABSENT);
             }
             return examine(member, crashing || member.process().isEmpty());
         } catch (Failure unreadable) {
-            return HostEvidence.without(host.name(), HostEvidence.Presence.UNKNOWN);
+            return HostEvidence.without(etcd.host().name(), HostEvidence.Presence.UNKNOWN);
         }
     }
 
@@ -79,18 +77,18 @@ record HostExaminer(
                 suspended.isPresent() ? HostEvidence.Presence.SUSPENDED : HostEvidence.Presence.RUNNING;
         Supervisor supervisor = member.supervisor();
         return new HostEvidence(
-                host.name(),
+                etcd.host().name(),
                 start.config().value("name").orElse(""),
                 down ? HostEvidence.Presence.DOWN : running,
                 directories.isEmpty()
                         ? DataEvidence.UNKNOWN
-                        : DataEvidence.read(host, directories.get(), !down, searchTimeout),
+                        : DataEvidence.read(etcd.host(), directories.get(), !down, searchTimeout),
                 suspended.isPresent() || !member.isDeployed() ? List.of() : faults(start, down),
                 down ? exit(member) : Optional.empty(),
                 expired(member),
                 down
                         ? List.of()
-                        : PeerListener.of(host, connections.of(host).unit()).listenUrls(),
+                        : PeerListener.of(etcd.host(), etcd.access().unit()).listenUrls(),
                 new HostEvidence.Controls(
                         suspended.map(pid -> "kill -CONT " + pid).orElseGet(() -> supervisor.startCommand(member)),
                         supervisor.stopCommand(member),
@@ -103,12 +101,12 @@ record HostExaminer(
                         member.container().isEmpty(),
                         !member.isContained(),
                         member.pod().isPresent()),
-                Neighbours.read(host, member, start.directories().map(MemberStart.Directories::data)));
+                Neighbours.read(etcd.host(), member, start.directories().map(MemberStart.Directories::data)));
     }
 
     private List<StartFindings.Finding> faults(MemberStart start, boolean down) throws Failure, InterruptedException {
         return Stream.of(
-                        StartChecks.run(host, start, connections).all().stream(),
+                        StartChecks.run(etcd, start).all().stream(),
                         foreignPeerCertificate(start).stream(),
                         overridingManifest(start.member()).filter(_ -> down).stream())
                 .flatMap(Function.identity())
@@ -130,7 +128,7 @@ record HostExaminer(
     /** The start checks ask a healthy peer about the certificate, and there may be none. */
     private Optional<StartFindings.Finding> foreignPeerCertificate(MemberStart start)
             throws Failure, InterruptedException {
-        return TlsFiles.load(host, start)
+        return TlsFiles.load(etcd.host(), start)
                 .serving()
                 .filter(own -> PeerUrlCheck.listenUrls(start.config()).contains("https://")
                         && !own.trusted().isEmpty()
@@ -144,7 +142,7 @@ record HostExaminer(
 
     private Optional<Long> suspended(long pid) throws Failure, InterruptedException {
         String state = BestEffortQuery.output(
-                host, ScriptFactory.reading("grep '^State:.T' \"/proc/$1/status\"", Long.toString(pid)));
+                etcd.host(), ScriptFactory.reading("grep '^State:.T' \"/proc/$1/status\"", Long.toString(pid)));
         return Optional.of(pid).filter(_ -> !state.isBlank());
     }
 
@@ -156,11 +154,11 @@ record HostExaminer(
             return Optional.empty();
         }
         Supervisor supervisor = member.supervisor();
-        String start = KeywordLines.parse(BestEffortQuery.output(host, supervisor.crashQuery(member.unit())))
+        String start = KeywordLines.parse(BestEffortQuery.output(etcd.host(), supervisor.crashQuery(member.unit())))
                 .first("restarting")
                 .orElse("");
         return Optional.of(supervisor.crashFailure(
-                host,
+                etcd.host(),
                 member.unit(),
                 start,
                 member.deployment()
@@ -175,7 +173,7 @@ record HostExaminer(
         Predicate<String> isUsed =
                 option -> !option.endsWith("key-file") && !option.equals(TlsRole.DIALS_CLIENTS.certificateOption());
         try {
-            return MemberTls.read(HostTls.source(host, member::hostPath).only(isUsed))
+            return MemberTls.read(HostTls.source(etcd.host(), member::hostPath).only(isUsed))
                     .faults(TlsFault.Kind.EXPIRED, Instant.now())
                     .stream()
                     .filter(fault -> member.option(fault.side().listenOption())

@@ -7,7 +7,7 @@ import dev.rappel.modules.etcd.access.database.BackendSummary;
 import dev.rappel.modules.etcd.access.database.HostDatabase;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import dev.rappel.modules.etcd.member.peer.PeerMemberList;
@@ -20,15 +20,15 @@ public final class KnownMembers {
     private KnownMembers() {}
 
     /** Returns the quorum's list, or else the one that the hosts' members agree on; empty if there is none. */
-    static List<ListedMember> find(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
-            throws Failure, InterruptedException {
+    static List<ListedMember> find(Etcd etcd, ClusterState cluster) throws Failure, InterruptedException {
         if (!cluster.isOneCluster()) {
             return List.of();
         } else if (!cluster.listed().isEmpty()) {
             return cluster.listed();
         }
         return agreed(Parallel.all(
-                host.partitionHosts(), each -> onHost(each, connections.of(each).unit())));
+                etcd.host().partitionHosts(),
+                each -> onHost(each, etcd.connections().of(each).unit())));
     }
 
     /** @param lists one for each host; empty where none could be read */

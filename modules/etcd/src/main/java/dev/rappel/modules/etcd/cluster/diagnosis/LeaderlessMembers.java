@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.member.peer.PeerMemberList;
@@ -29,24 +29,25 @@ record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
     private record Finding(String host, PeerMemberList.View view, Map<Long, String> unreachable) {}
 
     /** Queries nothing if a voter serves. */
-    static LeaderlessMembers find(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
-            throws Failure, InterruptedException {
+    static LeaderlessMembers find(Etcd etcd, ClusterState cluster) throws Failure, InterruptedException {
         Set<String> silent = cluster.unresponsive().stream()
                 .filter(report -> report.reason() == MemberReason.TIMEOUT)
                 .map(MemberReport::host)
                 .collect(Collectors.toSet());
-        List<HostAccess> suspects = host.partitionHosts().stream()
+        List<HostAccess> suspects = etcd.host().partitionHosts().stream()
                 .filter(each -> cluster.healthyVoters().isEmpty())
                 .filter(each -> silent.contains(each.name())
                         || cluster.on(each.name())
                                 .filter(member -> member.status().leader() == 0)
                                 .isPresent())
                 .toList();
-        List<Finding> findings = Parallel.all(
-                        suspects, each -> probe(each, connections.of(each).unit()))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+        List<Finding> findings =
+                Parallel.all(
+                                suspects,
+                                each -> probe(each, etcd.connections().of(each).unit()))
+                        .stream()
+                        .flatMap(Optional::stream)
+                        .toList();
         // A peer that is down is reported as such.
         List<ClusterProblem> causes = findings.stream()
                 .flatMap(peer -> findings.stream()

@@ -7,7 +7,8 @@ import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterSplit;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.RestoreHistory;
@@ -30,8 +31,7 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
             EnumSet.of(MemberReason.UNIT_NOT_FOUND, MemberReason.HOST_UNREACHABLE);
 
     /** Runs a query of the host's partition. It costs nothing more if all hosts answer for one cluster. */
-    public static SplitCheck of(HostAccess host, MemberAccessByHost connections, ClusterQuery.StateQuery query)
-            throws Failure, InterruptedException {
+    public static SplitCheck of(Etcd etcd, ClusterQuery.StateQuery query) throws Failure, InterruptedException {
         ClusterState cluster;
         try {
             cluster = query.query();
@@ -39,28 +39,25 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
             if (!failure.is(ClusterSplit.Reason.SPLIT_BY_RESTORE)) {
                 throw failure;
             }
-            cluster = ClusterQuery.of(host.partitionHosts(), connections);
-            return new SplitCheck(
-                    cluster, Optional.of(find(host, connections, cluster).orElseThrow(() -> failure)));
+            cluster = ClusterQuery.of(etcd.host().partitionHosts(), etcd.connections(), Wait.FULL);
+            return new SplitCheck(cluster, Optional.of(find(etcd, cluster).orElseThrow(() -> failure)));
         }
-        return new SplitCheck(cluster, find(host, connections, cluster));
+        return new SplitCheck(cluster, find(etcd, cluster));
     }
 
     /** Like {@link ClusterQuery#at}, but refuses every split that this check finds. */
-    public static ClusterState requireUnsplit(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        SplitCheck check = of(host, connections, () -> ClusterQuery.at(host, connections));
+    public static ClusterState requireUnsplit(Etcd etcd) throws Failure, InterruptedException {
+        SplitCheck check = of(etcd, () -> etcd.survey());
         if (check.split.isPresent()) {
             throw check.split.get().failure();
         }
         return check.cluster;
     }
 
-    private static Optional<ClusterSplit> find(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
-            throws Failure, InterruptedException {
-        ClusterState all = host.unreachableHosts().isEmpty()
-                ? cluster
-                : ClusterSurvey.withForeignMembers(host, connections, cluster);
+    private static Optional<ClusterSplit> find(Etcd etcd, ClusterState cluster) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        ClusterState all =
+                host.unreachableHosts().isEmpty() ? cluster : ClusterSurvey.withForeignMembers(etcd, cluster);
         Set<String> silent = all.unresponsive().stream()
                 .filter(report -> !NOTHING_TO_READ.contains(report.reason()))
                 .map(MemberReport::host)
@@ -75,7 +72,7 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
                         .toList(),
                 each -> {
                     RestoreHistory history =
-                            configuredHistory(each, connections.of(each).unit());
+                            configuredHistory(each, etcd.connections().of(each).unit());
                     histories.put(each.name(), history);
                     return history;
                 });
@@ -86,7 +83,7 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
                 host.partitionHosts().stream()
                         .filter(each -> all.on(each.name()).isPresent())
                         .toList(),
-                connections));
+                etcd.connections()));
         return ClusterSplit.in(all, histories);
     }
 

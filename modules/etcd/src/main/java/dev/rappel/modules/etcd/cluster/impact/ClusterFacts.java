@@ -9,8 +9,7 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
 import java.util.List;
@@ -61,15 +60,14 @@ public record ClusterFacts(
     private record Reading(Member member, long streams, long watchers, boolean isOverloaded) {}
 
     /** Queries the members that have answered. */
-    public static ClusterFacts read(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
-            throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
+    public static ClusterFacts read(Etcd etcd, ClusterState cluster) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        try (EtcdClient rpc = etcd.on(cluster.voterHost(host)).client()) {
             boolean countsBytes = !HashCost.isNegligible(cluster.answered());
             long firstBytes = countsBytes ? putBytes(rpc) : 0;
             long firstIndex = rpc.status().raftIndex();
             Countdown sample = new Countdown(host, SAMPLE_TIME);
-            List<Reading> readings =
-                    Parallel.all(cluster.answered(), member -> read(host, connections, cluster, member));
+            List<Reading> readings = Parallel.all(cluster.answered(), member -> read(etcd, cluster, member));
             if (!sample.isOver()) {
                 host.pause(sample.remaining());
             }
@@ -96,16 +94,15 @@ public record ClusterFacts(
         return count * 1e9 / Math.max(SAMPLE_TIME.toNanos(), sample.elapsed().toNanos());
     }
 
-    private static Reading read(
-            HostAccess host, MemberAccessByHost connections, ClusterState cluster, MemberReport.Answered member)
+    private static Reading read(Etcd etcd, ClusterState cluster, MemberReport.Answered member)
             throws Failure, InterruptedException {
-        MetricSamples metrics = metrics(host, connections, cluster, member);
-        MemberTuning tuning = tuning(host, connections, member);
+        MetricSamples metrics = metrics(etcd, cluster, member);
+        MemberTuning tuning = tuning(etcd, member);
         Optional<WalScan> wal = Optional.empty();
-        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+        Optional<HostAccess> own = ClusterState.hostOf(member, etcd.host());
         if (own.isPresent()) {
             try {
-                wal = Optional.of(WalScan.read(own.get(), connections, member.status(), tuning));
+                wal = Optional.of(WalScan.read(etcd.on(own.get()), member.status(), tuning));
             } catch (Failure unreadable) {
                 // The estimate says so where it matters.
             }
@@ -130,27 +127,26 @@ public record ClusterFacts(
                                 .isPresent(),
                         own.isPresent()
                                 ? RestartFacts.read(
-                                        own.get(), connections.of(own.get()).unit())
+                                        own.get(),
+                                        etcd.connections().of(own.get()).unit())
                                 : RestartFacts.UNKNOWN),
                 streams,
                 metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0),
                 isOverloaded);
     }
 
-    private static MetricSamples metrics(
-            HostAccess host, MemberAccessByHost connections, ClusterState cluster, MemberReport.Answered member)
+    private static MetricSamples metrics(Etcd etcd, ClusterState cluster, MemberReport.Answered member)
             throws Failure, InterruptedException {
-        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member)) {
+        try (EtcdClient rpc = ClusterSurvey.connect(etcd, cluster, member)) {
             return MetricSamples.parse(rpc.metrics(), "etcd_debugging_mvcc_", "etcd_server_quota_", "grpc_server_");
         }
     }
 
     /** Returns a member's options, or the defaults if it is reached only at its client URL. */
-    private static MemberTuning tuning(HostAccess host, MemberAccessByHost connections, MemberReport.Answered member)
-            throws InterruptedException {
-        Optional<HostAccess> own = ClusterState.hostOf(member, host);
+    private static MemberTuning tuning(Etcd etcd, MemberReport.Answered member) throws InterruptedException {
+        Optional<HostAccess> own = ClusterState.hostOf(member, etcd.host());
         try {
-            return own.isPresent() ? MemberTuning.read(own.get(), connections, member.status()) : MemberTuning.DEFAULTS;
+            return own.isPresent() ? MemberTuning.read(etcd.on(own.get()), member.status()) : MemberTuning.DEFAULTS;
         } catch (Failure unreadable) {
             return MemberTuning.DEFAULTS;
         }

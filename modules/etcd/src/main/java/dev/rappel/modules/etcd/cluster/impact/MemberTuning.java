@@ -1,10 +1,9 @@
 package dev.rappel.modules.etcd.cluster.impact;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.format.config.EtcdOptions;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
@@ -47,9 +46,8 @@ public record MemberTuning(
     }
 
     /** Reads the options of the member on a host. */
-    public static MemberTuning read(HostAccess host, MemberAccessByHost connections, MemberStatus status)
-            throws Failure, InterruptedException {
-        Map<String, String> options = new HashMap<>(MemberConnector.runningOptions(host, connections));
+    public static MemberTuning read(Etcd etcd, MemberStatus status) throws Failure, InterruptedException {
+        Map<String, String> options = new HashMap<>(MemberConnector.runningOptions(etcd));
         if (MinorVersion.parse(status.version())
                 .filter(EtcdVersions.EXPERIMENTAL_OPTIONS::includes)
                 .isEmpty()) {

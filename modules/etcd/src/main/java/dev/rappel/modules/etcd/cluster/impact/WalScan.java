@@ -1,13 +1,12 @@
 package dev.rappel.modules.etcd.cluster.impact;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import java.time.Duration;
@@ -47,15 +46,14 @@ public record WalScan(long snapshotIndex, long bytes, long entries, long snapsho
         this(snapshotIndex, bytes, entries, snapshotCount, RetainedWal.NONE);
     }
 
-    public static WalScan read(
-            HostAccess host, MemberAccessByHost connections, MemberStatus status, MemberTuning tuning)
+    public static WalScan read(Etcd etcd, MemberStatus status, MemberTuning tuning)
             throws Failure, InterruptedException {
         String listing = SafetyQuery.of(
                         "the WAL of etcd",
                         ScriptFactory.text(WalScan.class, "wal.sh"),
-                        MemberConnector.dataDir(host, connections),
-                        MemberConnector.walDir(host, connections))
-                .output(host);
+                        MemberConnector.dataDir(etcd),
+                        MemberConnector.walDir(etcd))
+                .output(etcd.host());
         return parse(listing, status, tuning);
     }
 

@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.cluster.clients.ClientFinder;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.clients.DependentClient;
@@ -21,12 +21,7 @@ final class ClientWarnings {
     private ClientWarnings() {}
 
     /** @param hosts those on which a member may be running */
-    static List<StatusWarning> of(
-            HostAccess host,
-            MemberAccessByHost connections,
-            MemberDiscovery discovery,
-            ClusterState cluster,
-            List<HostAccess> hosts)
+    static List<StatusWarning> of(Etcd etcd, MemberDiscovery discovery, ClusterState cluster, List<HostAccess> hosts)
             throws InterruptedException {
         if (cluster.answered().isEmpty()) {
             return List.of();
@@ -43,13 +38,14 @@ final class ClientWarnings {
             for (HostAccess each : hosts) {
                 if (cluster.on(each.name()).isPresent()
                         && discovery
-                                .on(each, connections.of(each).unit())
+                                .on(each, etcd.connections().of(each).unit())
                                 .newer()
                                 .isEmpty()) {
                     unchanged.add(each);
                 }
             }
-            return ClusterProblem.merged(new RejectedClients(connections, cluster).among(clients, unchanged)).stream()
+            return ClusterProblem.merged(new RejectedClients(etcd.connections(), cluster).among(clients, unchanged))
+                    .stream()
                     .map(problem -> new StatusWarning(
                             StatusWarning.Kind.CLIENT_REJECTED,
                             List.of(),

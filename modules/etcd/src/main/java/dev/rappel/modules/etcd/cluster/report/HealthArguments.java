@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 
@@ -50,4 +51,5 @@ public record HealthArguments(
         @ExampleValue("false")
         boolean countKeys,
 
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {}

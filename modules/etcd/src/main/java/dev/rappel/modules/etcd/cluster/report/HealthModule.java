@@ -18,10 +18,10 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.ElectionWait;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
@@ -66,8 +66,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
             ClusterQuery.anew(host);
             // A split is a problem and no failure, because earlier tasks may end it, as those of a resumed restore do.
             SplitCheck check = SplitCheck.of(
-                    host,
-                    connections(call),
+                    Etcd.of(host, call),
                     () -> call.args().timeout().isZero()
                             ? ElectionWait.settled(host, () -> query(host, call))
                             : query(host, call));
@@ -81,24 +80,20 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                     cluster,
                     problems,
                     call.args().countKeys() ? keys(host, call, cluster) : -1,
-                    PendingDowngradeProbe.pending(host, connections(call), cluster) == DowngradeStatus.ON);
+                    PendingDowngradeProbe.pending(Etcd.of(host, call), cluster) == DowngradeStatus.ON);
         });
     }
 
     private static ClusterState query(HostAccess host, ModuleCall<HealthArguments> call)
             throws Failure, InterruptedException {
         if (call.args().remoteMembers()) {
-            ClusterState cluster = ClusterSurvey.beyondPlay(host, connections(call));
+            ClusterState cluster = Etcd.of(host, call).survey(Scope.BEYOND_PLAY, Wait.BRIEF);
             // The keys are counted, and a downgrade is detected, through a voter of the play.
             if (!cluster.voters(host.partitionHosts()).isEmpty()) {
                 return cluster;
             }
         }
-        return ClusterQuery.atBriefly(host, connections(call));
-    }
-
-    private static MemberAccessByHost connections(ModuleCall<HealthArguments> call) {
-        return MemberAccessByHost.of(call, HealthArguments::access);
+        return Etcd.of(host, call).survey(Scope.PLAY, Wait.BRIEF);
     }
 
     /**
@@ -138,19 +133,18 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                         ? new MembersOutsidePlay(excluded, List.of(), true)
                         : MembersOutsidePlay.excluding(excluded));
         if (findings.isEmpty() && !args.allowDivergence()) {
-            findings = new DataComparator(host, connections(call))
-                    .revisions(cluster)
-                    .differences();
+            findings =
+                    new DataComparator(Etcd.of(host, call)).revisions(cluster).differences();
         }
         return findings.isEmpty() && !args.timeout().isZero() && !args.quorum()
-                ? PeerConnections.isolatedVoters(host, connections(call), cluster)
+                ? PeerConnections.isolatedVoters(Etcd.of(host, call), cluster)
                 : findings;
     }
 
     private static long keys(HostAccess host, ModuleCall<HealthArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         HostAccess voter = cluster.voters(host.partitionHosts()).getFirst();
-        try (EtcdClient rpc = MemberConnector.open(voter, connections(call))) {
+        try (EtcdClient rpc = Etcd.of(voter, call).client()) {
             return rpc.countKeys();
         }
     }

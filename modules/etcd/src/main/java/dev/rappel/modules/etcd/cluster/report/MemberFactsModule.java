@@ -16,6 +16,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,8 +47,8 @@ public final class MemberFactsModule implements ResultlessModule<MemberFactsArgu
         Countdown countdown = new Countdown(host, args.timeout());
         while (true) {
             try (Parallel.Pending<String> version =
-                    Parallel.start(() -> ClusterQuery.clusterVersion(host, args.access()))) {
-                return new State(Optional.of(ClusterQuery.status(host, args.access())), version.get());
+                    Parallel.start(() -> ClusterQuery.clusterVersion(new Etcd(host, args.access())))) {
+                return new State(Optional.of(new Etcd(host, args.access()).status()), version.get());
             } catch (Failure unavailable) {
                 if (!args.mustAnswer() && unavailable.kind() == Failure.Kind.FAILED) {
                     return new State(Optional.empty(), "");

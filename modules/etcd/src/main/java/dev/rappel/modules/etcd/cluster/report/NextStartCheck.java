@@ -9,6 +9,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.member.discovery.Artifact;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -59,7 +60,8 @@ record NextStartCheck(MemberDiscovery discovery, MemberAccessByHost connections)
                     host.name(), binary + " is now etcd " + installed.get().written(), HELP));
         }
         String files = member.newer().isEmpty() ? "its binary or configuration" : String.join(", ", member.newer());
-        Optional<HostProblem> hindrance = StartChecks.run(host, MemberStart.of(Occasion.START, member), connections)
+        Optional<HostProblem> hindrance = StartChecks.run(
+                        new Etcd(host, connections), MemberStart.of(Occasion.START, member))
                 .hindrance(Waivers.NONE);
         if (hindrance.isEmpty()) {
             reporter.reportNote(

@@ -6,6 +6,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.consistency.HashTimeout;
 import dev.rappel.modules.etcd.cluster.diagnosis.DiagnosisSettings;
@@ -38,4 +39,4 @@ public record StatusArguments(
         @FlattenedRecord DiagnosisSettings diagnosis,
 
         @FlattenedRecord MemberAccess access)
-        implements ReportsUnreachableHosts {}
+        implements ReportsUnreachableHosts, EtcdArguments {}

@@ -11,8 +11,10 @@ import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
 import dev.rappel.modules.etcd.access.survey.ElectionWait;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberDisk;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
@@ -47,9 +49,9 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
             throws Failure, InterruptedException {
         ClusterQuery.anew(host);
         SplitCheck check = SplitCheck.of(
-                host,
-                connections,
-                () -> ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembersBriefly(host, connections)));
+                new Etcd(host, connections),
+                () -> ElectionWait.settled(
+                        host, () -> new Etcd(host, connections).survey(Scope.BEYOND_PLAY, Wait.BRIEF)));
         ClusterState cluster = check.cluster();
         List<HostAccess> running = host.partitionHosts().stream()
                 .filter(each -> mayBeRunning(cluster, each))
@@ -59,8 +61,8 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         OptionalLong keys;
 
         try (var onHosts = Parallel.start(() -> Parallel.all(running, each -> Map.entry(each.name(), files(each))));
-                var ofClients =
-                        Parallel.start(() -> ClientWarnings.of(host, connections, discovery, cluster, running))) {
+                var ofClients = Parallel.start(
+                        () -> ClientWarnings.of(new Etcd(host, connections), discovery, cluster, running))) {
             Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
                     .forEach(entry -> live.put(entry.getKey(), entry.getValue()));
             keys = keys(cluster);
@@ -78,7 +80,8 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 .unchecked()
                 .forEach((name, failure) ->
                         files.computeIfPresent(name, (_, known) -> withUnchecked(known, name, failure)));
-        ClusterExaminer examiner = new ClusterExaminer(host, connections, discovery, excludedHosts, args.diagnosis());
+        ClusterExaminer examiner =
+                new ClusterExaminer(new Etcd(host, connections), discovery, excludedHosts, args.diagnosis());
         ClusterEvidence evidence =
                 examiner.examine(check, passwords.problems(), unhealthy -> compare(cluster, args, impact, unhealthy));
         return new StatusReport(
@@ -92,14 +95,14 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 examiner.publish(Diagnosis.of(evidence)),
                 keys,
                 check.split().isEmpty()
-                        && PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON,
+                        && PendingDowngradeProbe.pending(new Etcd(host, connections), cluster) == DowngradeStatus.ON,
                 evidence.comparison());
     }
 
     /** Compares only once: in the run, unless other problems end a health check at its plan. */
     private DataComparison compare(ClusterState cluster, StatusArguments args, ImpactSettings impact, boolean unhealthy)
             throws Failure, InterruptedException {
-        DataComparator data = new DataComparator(host, connections);
+        DataComparator data = new DataComparator(new Etcd(host, connections));
         HashSettings settings = new HashSettings(args.hash().hashTimeout(), impact);
         if (args.hashes().orElse(false) && (!host.isPlanning() || unhealthy)) {
             return data.hashes(settings);
@@ -119,7 +122,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
     private MemberRow.Live live(ClusterState cluster, MemberReport.Answered member) throws InterruptedException {
         MemberStatus status = member.status();
         String metrics = "";
-        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member);
+        try (EtcdClient rpc = ClusterSurvey.connect(new Etcd(host, connections), cluster, member);
                 Parallel.Pending<String> exported = Parallel.start(rpc::metrics)) {
             MemberStatus later = rpc.status();
             // An advertised URL may lead to a load balancer, and so to any member.
@@ -139,7 +142,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         var certificates = new CertificateExpiryCheck.Certificates(List.of(), List.of());
         try {
             certificates = CertificateExpiryCheck.read(on, connections.of(on));
-            disks = MemberDisk.of(on, connections);
+            disks = MemberDisk.of(new Etcd(on, connections));
             return new MemberRow.HostFiles(certificates, disks, memberWarnings(on));
         } catch (Failure failure) {
             return new MemberRow.HostFiles(
@@ -184,7 +187,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
                 on.name(),
                 member,
                 member.isDeployed() && member.host().isRoot()
-                        ? StartChecks.run(on, start, connections)
+                        ? StartChecks.run(new Etcd(on, connections), start)
                         : StartFindings.NONE);
     }
 
@@ -193,7 +196,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberDi
         if (voters.isEmpty() || !cluster.isOneCluster()) {
             return OptionalLong.empty();
         }
-        try (EtcdClient rpc = MemberConnector.open(voters.getFirst(), connections)) {
+        try (EtcdClient rpc = new Etcd(voters.getFirst(), connections).client()) {
             return OptionalLong.of(rpc.countKeys());
         } catch (Failure unavailable) {
             return OptionalLong.empty();

@@ -64,7 +64,7 @@ public record StatusModule(MemberDiscovery discovery) implements ReadOnlyModule<
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<StatusArguments> call) {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, StatusArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
         return new ObservationMethod.Direct<>(host -> new State(new StatusCollector(host, connections, discovery)
                 .collect(
                         call.args(),

@@ -7,6 +7,7 @@ import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 import java.util.Optional;
@@ -52,7 +53,8 @@ public record VerifyArguments(
         @ExampleValue("{{health.alarms}}")
         Optional<String> alarms,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
 
     /** An alarm is tolerated by its kind, since a full cluster may raise it for each member that restarts. */
     boolean tolerates(MemberAlarm alarm) {

@@ -19,8 +19,7 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparison;
@@ -81,7 +80,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
 
     private State observe(HostAccess host, ModuleCall<VerifyArguments> call) throws Failure, InterruptedException {
         ClusterQuery.anew(host);
-        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access));
+        ClusterState cluster = Etcd.of(host, call).survey();
         if (HashCost.isNegligible(cluster.answered())) {
             return inspect(host, call, cluster);
         }
@@ -95,23 +94,23 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
     private State inspect(HostAccess host, ModuleCall<VerifyArguments> call, ClusterState cluster)
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
-        MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
+        Etcd etcd = Etcd.of(host, call);
         List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
         List<ClusterProblem> tolerated = ClusterHealthCheck.alarms(cluster, args::tolerates);
         findings.removeAll(tolerated);
         findings.addAll(MemberVersionCheck.findings(cluster, args.version()));
         args.members().ifPresent(before -> findings.addAll(MemberVersionCheck.others(cluster, before)));
         if (findings.isEmpty()) {
-            findings.addAll(PeerConnections.isolatedVoters(host, connections, cluster));
+            findings.addAll(PeerConnections.isolatedVoters(etcd, cluster));
         }
         if (!findings.isEmpty()) {
             return new State(findings, 0, MemberVersionCheck.hostsNotRunning(cluster, args.version()));
         }
         if (!host.isPlanning()) {
-            new NextStartCheck(discovery, connections).require(host, cluster);
+            new NextStartCheck(discovery, etcd.connections()).require(host, cluster);
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
-        DataComparison data = new DataComparator(host, connections)
+        DataComparison data = new DataComparator(etcd)
                 .compare(new ComparisonRequest(
                         purpose(args), HashSettings.of(call, args.hashTimeout()), args.revision()));
         data.requireNoDifference(Failure.Kind.FAILED);
@@ -121,7 +120,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         long revision = data.groups().getFirst().revision();
         requireNoLostWrites(revision, args.revision());
         long keys;
-        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
+        try (EtcdClient rpc = etcd.on(cluster.voterHost(host)).client()) {
             keys = rpc.countKeys();
         }
         tolerated.forEach(alarm -> host.reportNote(
@@ -181,8 +180,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
         Countdown countdown = new Countdown(host, args.timeout());
         while (true) {
             ClusterQuery.anew(host);
-            State now =
-                    inspect(host, call, ClusterQuery.at(host, MemberAccessByHost.of(call, VerifyArguments::access)));
+            State now = inspect(host, call, Etcd.of(host, call).survey());
             if (now.findings().isEmpty()) {
                 return new ResultBuilder().put(KEYS, now.keys()).fields();
             } else if (countdown.isOver()) {

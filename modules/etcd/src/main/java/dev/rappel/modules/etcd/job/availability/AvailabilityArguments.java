@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 
@@ -28,7 +29,8 @@ public record AvailabilityArguments(
         @ExampleValue("ops/probe")
         String writeKey,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
 
     private static final Duration MIN_INTERVAL = Duration.ofMillis(5);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);

@@ -53,7 +53,7 @@ final class AvailabilityProber implements BackgroundTask {
 
     AvailabilityProber(List<HostAccess> hosts, ModuleCall<AvailabilityArguments> call) {
         this.args = call.args();
-        MemberAccessByHost connections = MemberAccessByHost.of(call, AvailabilityArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
         AtomicLong cluster = new AtomicLong();
         hosts.forEach(h -> members.add(new ProbeConnection(h, connections.of(h), cluster)));
         firstAttempts = new CountDownLatch(hosts.size());

@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.RevisionAndTerm;
 import dev.rappel.modules.etcd.access.rpc.RpcReason;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
@@ -67,7 +68,7 @@ final class ProbeConnection {
     }
 
     void open() throws Failure, InterruptedException {
-        EtcdClient rpc = MemberConnector.openUncached(host, access);
+        EtcdClient rpc = MemberConnector.openUncached(new Etcd(host, access));
         boolean ours = false;
         try {
             ours = isOurs(rpc, OPEN_TIMEOUT);

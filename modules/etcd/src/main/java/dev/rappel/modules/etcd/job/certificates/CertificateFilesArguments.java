@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.nio.file.Path;
 
@@ -26,7 +27,8 @@ public record CertificateFilesArguments(
         @ExampleValue("false")
         boolean verify,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     public CertificateFilesArguments {
         if (!step.matches("replace|trust|certificates|drop|none")) {
             throw new IllegalArgumentException("`step` must be replace, trust, certificates, drop or none");

@@ -17,7 +17,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.member.discovery.FileRevert;
@@ -117,8 +119,9 @@ public record CertificateFilesModule(MemberDiscovery discovery)
         if (act.kind() == Act.Kind.CHECK) {
             verify(host, call);
         } else if (verifies(call.args()) && act.steps().stream().anyMatch(Step.Run.class::isInstance)) {
-            MemberAccessByHost connections = MemberAccessByHost.of(call, CertificateFilesArguments::access);
-            PeerConnections peers = PeerConnections.working(host, connections, ClusterSurvey.of(host, connections));
+            MemberAccessByHost connections = MemberAccessByHost.of(call);
+            PeerConnections peers = PeerConnections.working(
+                    new Etcd(host, connections), new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF));
             StepRunner.run(host, act.subject() + " was not changed", act.steps());
             peers.verify(host, Duration.ZERO); // etcd loads the files for each connection: nothing to wait for
         } else {
@@ -132,16 +135,15 @@ public record CertificateFilesModule(MemberDiscovery discovery)
      */
     private void verify(HostAccess host, ModuleCall<CertificateFilesArguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, CertificateFilesArguments::access);
-        try (EtcdClient rpc = MemberConnector.openUncached(host, connections)) {
+        Etcd etcd = Etcd.of(host, call);
+        try (EtcdClient rpc = MemberConnector.openUncached(etcd)) {
             var _ = rpc.status();
         }
         String unit = call.args().access().unit();
         List<HostProblem> problems = StartChecks.run(
-                        host,
+                        etcd,
                         MemberStart.of(Occasion.HEALTH, discovery.on(host, unit))
-                                .with(MemberStart.Trait.STRICT),
-                        connections)
+                                .with(MemberStart.Trait.STRICT))
                 .tlsProblems();
         if (!problems.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "the new certificates failed verification")

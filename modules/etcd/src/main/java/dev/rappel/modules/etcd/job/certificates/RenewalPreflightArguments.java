@@ -5,6 +5,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.nio.file.Path;
 
@@ -27,4 +28,5 @@ public record RenewalPreflightArguments(
         @ExampleValue("true")
         boolean atOnce,
 
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {}

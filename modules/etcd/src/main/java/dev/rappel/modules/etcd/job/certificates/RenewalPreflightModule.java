@@ -17,7 +17,7 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,12 +100,12 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
 
     private State planRenewal(HostAccess host, ModuleCall<RenewalPreflightArguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, RenewalPreflightArguments::access);
+        Etcd etcd = Etcd.of(host, call);
         Path directory = call.args().folder();
         // The refusal of a container comes first, so that nobody prepares certificates in vain.
         List<MemberTlsFiles> files = Parallel.all(
                 host.partitionHosts(),
-                h -> MemberTlsFiles.on(h, discovery, connections.of(h).unit()));
+                h -> MemberTlsFiles.on(h, discovery, etcd.connections().of(h).unit()));
         if (!Files.isDirectory(directory)) {
             throw Failure.of(Failure.Kind.INVALID, "no such directory: " + directory.toAbsolutePath())
                     .help("specify the directory with the new certificates: -e etcd_certificates=…");
@@ -123,7 +123,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
             OwnAccessCheck.problem(
                             members.get(i),
                             renewal.step(),
-                            connections.of(host.partitionHosts().get(i)))
+                            etcd.connections().of(host.partitionHosts().get(i)))
                     .ifPresent(problems::add);
         }
         if (problems.isEmpty()) {

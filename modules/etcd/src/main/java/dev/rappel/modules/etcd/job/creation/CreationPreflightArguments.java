@@ -5,6 +5,7 @@ import dev.rappel.engine.module.InterpretedAs;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.member.start.Waivers;
@@ -19,4 +20,5 @@ public record CreationPreflightArguments(
         @FlattenedRecord NewMemberSettings member,
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access,
-        @FlattenedRecord ArchiveOptions archiveOptions) {}
+        @FlattenedRecord ArchiveOptions archiveOptions)
+        implements EtcdArguments {}

@@ -16,10 +16,9 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.change.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.change.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.format.config.BootstrapFile;
@@ -167,7 +166,7 @@ public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCac
 
     private static boolean formOneCluster(HostAccess host, ModuleCall<CreationPreflightArguments> call)
             throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, CreationPreflightArguments::access));
+        ClusterState cluster = Etcd.of(host, call).survey();
         // Single members with default settings share a cluster ID and a member ID.
         long distinct = cluster.answered().stream()
                 .map(member -> member.status().id())

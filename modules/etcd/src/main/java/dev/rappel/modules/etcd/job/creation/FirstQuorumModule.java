@@ -19,9 +19,10 @@ import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.probe.ProbeScripts;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.JournalExplainer;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -45,7 +46,8 @@ public record FirstQuorumModule(MemberDiscovery discovery)
             @ExampleValue("5m")
             Duration timeout,
 
-            @FlattenedRecord MemberAccess access) {}
+            @FlattenedRecord MemberAccess access)
+            implements EtcdArguments {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.first_quorum", Arguments.class, """
             Waits until a member that `etcd.bootstrap` has started answers a linearizable read. It fails as soon as \
@@ -98,7 +100,7 @@ public record FirstQuorumModule(MemberDiscovery discovery)
     }
 
     private static Optional<Failure> read(HostAccess host, MemberAccess access) throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, access)) {
+        try (EtcdClient rpc = new Etcd(host, access).client()) {
             var _ = rpc.read(READ_TIMEOUT);
             return Optional.empty();
         } catch (Failure failure) {

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
 import dev.rappel.modules.etcd.format.config.ReferencedFiles;
 import dev.rappel.modules.etcd.format.tls.MemberTls;
@@ -168,7 +169,7 @@ record NewClusterCheck(List<Candidate> candidates, NewCluster cluster, List<Stri
                 candidate.traces().member(),
                 candidate.member().config(cluster),
                 cluster.release().minor());
-        return StartChecks.run(candidate.host(), start, candidate.args().access())
+        return StartChecks.run(new Etcd(candidate.host(), candidate.args().access()), start)
                 .withHelp(
                         StartCheck.LISTEN_URLS,
                         "free the port, or set etcd_address, etcd_client_port and etcd_peer_port");

@@ -5,6 +5,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,7 +24,8 @@ public record DowngradeArguments(
         @Doc("How long to wait for the requested state.") @DefaultValue("60s") @ExampleValue("2m")
         Duration timeout,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     public DowngradeArguments {
         if (state != State.CANCELLED && target.isEmpty()) {
             throw new IllegalArgumentException("`target` is required, such as 3.6");

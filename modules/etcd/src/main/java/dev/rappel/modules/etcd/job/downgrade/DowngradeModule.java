@@ -18,6 +18,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
@@ -73,9 +74,9 @@ public final class DowngradeModule implements Module<DowngradeArguments, Downgra
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<DowngradeArguments> call) {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, DowngradeArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
         return new ObservationMethod.Direct<>(host -> {
-            ClusterState cluster = DowngradeStateQuery.at(host, connections);
+            ClusterState cluster = DowngradeStateQuery.at(new Etcd(host, connections));
             boolean enables = call.args().state() == DowngradeArguments.State.ENABLED
                     && !DowngradeProgress.isOn(cluster)
                     && !DowngradeProgress.anyRuns(cluster, target(call.args()));
@@ -207,13 +208,13 @@ public final class DowngradeModule implements Module<DowngradeArguments, Downgra
     public Value.MapValue act(HostAccess host, ModuleCall<DowngradeArguments> call, Act act)
             throws Failure, InterruptedException {
         DowngradeArguments args = call.args();
-        MemberAccessByHost connections = MemberAccessByHost.of(call, DowngradeArguments::access);
+        Etcd etcd = Etcd.of(host, call);
         if (act.isPrecaution()) {
-            new WalShortening(host, connections, ImpactSettings.of(call))
+            new WalShortening(host, etcd.connections(), ImpactSettings.of(call))
                     .run(call.variables().read(RaftSnapshotTimeout.class).raftSnapshotTimeout(), false);
             return ModuleCall.nothing();
         }
-        DowngradeSwitch switching = new DowngradeSwitch(host, connections, args.timeout());
+        DowngradeSwitch switching = new DowngradeSwitch(etcd, args.timeout());
         switch (args.state()) {
             case ENABLED -> switching.enable(target(args));
             case FINISHED -> switching.finish(target(args));

@@ -1,11 +1,9 @@
 package dev.rappel.modules.etcd.job.downgrade;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
@@ -14,9 +12,9 @@ import dev.rappel.modules.etcd.format.version.EtcdVersions;
 final class DowngradeStateQuery {
     private DowngradeStateQuery() {}
 
-    static ClusterState at(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        ClusterState seen = ClusterQuery.at(host, connections);
-        return switch (PendingDowngradeProbe.pending(host, connections, seen)) {
+    static ClusterState at(Etcd etcd) throws Failure, InterruptedException {
+        ClusterState seen = etcd.survey();
+        return switch (PendingDowngradeProbe.pending(etcd, seen)) {
             case ON -> withDowngradeEnabled(seen);
             case OFF -> seen;
             case UNKNOWN -> {

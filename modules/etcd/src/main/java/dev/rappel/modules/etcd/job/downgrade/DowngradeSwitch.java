@@ -9,10 +9,8 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.EtcdError;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.access.survey.StatusPoller;
@@ -23,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Enables or cancels a downgrade, and polls until every member reflects the change. */
-record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration timeout) {
+record DowngradeSwitch(Etcd etcd, Duration timeout) {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration NUDGE_AFTER = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -33,23 +31,23 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
      * responds.
      */
     private HostAccess requestHost(ClusterState seen) {
-        return seen.voters(host.partitionHosts()).stream()
+        return seen.voters(etcd.host().partitionHosts()).stream()
                 .filter(voter -> seen.on(voter.name())
                         .filter(a -> DowngradeProgress.reportsStorageVersion(
                                 a.status().version()))
                         .isPresent())
                 .findFirst()
-                .orElseGet(() -> seen.voterHost(host));
+                .orElseGet(() -> seen.voterHost(etcd.host()));
     }
 
     void enable(MinorVersion target) throws Failure, InterruptedException {
-        List<HostAccess> all = host.partitionHosts();
-        List<NewestRaftSnapshot> before = Parallel.all(all, h -> NewestRaftSnapshot.of(h, connections));
+        List<HostAccess> all = etcd.host().partitionHosts();
+        List<NewestRaftSnapshot> before = Parallel.all(all, h -> NewestRaftSnapshot.of(etcd.on(h)));
         boolean alreadyEnabled = false;
-        ClusterState seen = ClusterQuery.at(host, connections);
+        ClusterState seen = etcd.survey();
         HostAccess speaker = requestHost(seen);
-        try (EtcdClient rpc = MemberConnector.open(speaker, connections);
-                StatusPoller poller = StatusPoller.of(host, connections, s -> DowngradeProgress.isLowered(s, target))) {
+        try (EtcdClient rpc = etcd.on(speaker).client();
+                StatusPoller poller = StatusPoller.of(etcd, s -> DowngradeProgress.isLowered(s, target))) {
             Optional<MemberReport.Answered> answer = seen.on(speaker.name());
             MemberStatus status = answer.isPresent() ? answer.get().status() : rpc.status();
             if (!DowngradeProgress.reportsStorageVersion(status.version())) {
@@ -77,11 +75,10 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
                     }
                 }
             }
-            Countdown countdown = new Countdown(host, timeout);
+            Countdown countdown = new Countdown(etcd.host(), timeout);
             boolean nudged = false;
             while (true) {
-                List<ClusterProblem> missing =
-                        new ArrayList<>(DowngradeProgress.untilEnabled(ClusterQuery.at(host, connections), target));
+                List<ClusterProblem> missing = new ArrayList<>(DowngradeProgress.untilEnabled(etcd.survey(), target));
                 String awaited = missing.isEmpty() ? "a raft snapshot" : "cluster and storage version " + target;
                 if (missing.isEmpty() && !alreadyEnabled) {
                     missing.addAll(withoutNewSnapshot(before));
@@ -99,8 +96,9 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
                     nudged = true;
                     nudge(rpc);
                 }
-                host.reportProgress(
-                        "waiting for %s on %s %s".formatted(awaited, ClusterProblem.affected(missing), countdown));
+                etcd.host()
+                        .reportProgress("waiting for %s on %s %s"
+                                .formatted(awaited, ClusterProblem.affected(missing), countdown));
                 poller.awaitMatch();
             }
         }
@@ -166,24 +164,22 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
      * by default, never if 0).
      */
     void finish(MinorVersion target) throws Failure, InterruptedException {
-        ClusterState first = DowngradeStateQuery.at(host, connections);
+        ClusterState first = DowngradeStateQuery.at(etcd);
         if (DowngradeProgress.hasProtocol(target) && DowngradeProgress.isDone(first, target)) {
             cancel(first);
             return;
         }
         try (StatusPoller poller = StatusPoller.of(
-                host,
-                connections,
-                s -> DowngradeProgress.reportsStorageVersion(s.version()) && !DowngradeProgress.isOn(s))) {
+                etcd, s -> DowngradeProgress.reportsStorageVersion(s.version()) && !DowngradeProgress.isOn(s))) {
             Poller.until(
-                    host,
+                    etcd.host(),
                     timeout,
                     poller::awaitMatch,
                     "the downgrade to finish",
                     "the downgrade to " + target + " is not finished",
-                    () -> DowngradeProgress.untilFinished(DowngradeStateQuery.at(host, connections), target));
+                    () -> DowngradeProgress.untilFinished(DowngradeStateQuery.at(etcd), target));
         } catch (Failure timedOut) {
-            ClusterState now = DowngradeStateQuery.at(host, connections);
+            ClusterState now = DowngradeStateQuery.at(etcd);
             if (!DowngradeProgress.isDone(now, target)) {
                 throw timedOut;
             }
@@ -192,11 +188,11 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
     }
 
     void cancel() throws Failure, InterruptedException {
-        cancel(DowngradeStateQuery.at(host, connections));
+        cancel(DowngradeStateQuery.at(etcd));
     }
 
     private void cancel(ClusterState seen) throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(requestHost(seen), connections)) {
+        try (EtcdClient rpc = etcd.on(requestHost(seen)).client()) {
             rpc.downgrade(DowngradeAction.CANCEL, "", Duration.ofSeconds(60));
         } catch (Failure e) {
             if (seen.answered().stream()
@@ -206,9 +202,9 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
             }
             // 3.5 never responds to this request; the loop below checks the result.
         }
-        Countdown countdown = new Countdown(host, timeout);
+        Countdown countdown = new Countdown(etcd.host(), timeout);
         while (true) {
-            ClusterState state = DowngradeStateQuery.at(host, connections);
+            ClusterState state = DowngradeStateQuery.at(etcd);
             List<ClusterProblem> missing = DowngradeProgress.untilCancelled(state);
             if (missing.isEmpty()) {
                 return;
@@ -217,9 +213,10 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
                         .why(ClusterProblem.seen(missing))
                         .help(state.leader().map(state::seeLog).orElse("check whether the cluster has a leader"));
             }
-            host.reportProgress(
-                    "waiting for the cancellation on " + ClusterProblem.affected(missing) + " " + countdown);
-            host.pause(POLL_INTERVAL);
+            etcd.host()
+                    .reportProgress(
+                            "waiting for the cancellation on " + ClusterProblem.affected(missing) + " " + countdown);
+            etcd.host().pause(POLL_INTERVAL);
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import java.util.Comparator;
 
@@ -14,9 +14,9 @@ import java.util.Comparator;
  */
 record NewestRaftSnapshot(HostAccess host, String dataDir, long index) {
 
-    static NewestRaftSnapshot of(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        String dataDir = MemberConnector.dataDir(host, connections);
-        return new NewestRaftSnapshot(host, dataDir, newest(host, dataDir));
+    static NewestRaftSnapshot of(Etcd etcd) throws Failure, InterruptedException {
+        String dataDir = MemberConnector.dataDir(etcd);
+        return new NewestRaftSnapshot(etcd.host(), dataDir, newest(etcd.host(), dataDir));
     }
 
     /** Whether the member has written a newer one since. */

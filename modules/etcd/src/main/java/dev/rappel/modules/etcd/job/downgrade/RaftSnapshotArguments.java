@@ -7,6 +7,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.member.passwords.RaftSnapshotTimeout;
@@ -30,7 +31,8 @@ public record RaftSnapshotArguments(
 
         @FlattenedRecord RaftSnapshotTimeout appending,
         @FlattenedRecord MemberAccess access,
-        @FlattenedRecord ArchiveOptions archiveOptions) {
+        @FlattenedRecord ArchiveOptions archiveOptions)
+        implements EtcdArguments {
     public RaftSnapshotArguments {
         if (version.parts().size() < 2) {
             throw new IllegalArgumentException("`version` must be a minor version, such as 3.7");

@@ -12,8 +12,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultlessModule;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.binary.ArchiveRequest;
@@ -93,18 +93,18 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<RaftSnapshotArguments> call) {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, RaftSnapshotArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
         MinorVersion to = MinorVersion.of(call.args().version());
         return new ObservationMethod.Direct<>(host -> {
             if (isForPasswords(call)) {
-                ClusterState cluster = ClusterQuery.at(host, connections);
-                return new State(cluster, new PasswordLog(host, connections).unsafeHosts(cluster));
+                ClusterState cluster = new Etcd(host, connections).survey();
+                return new State(cluster, new PasswordLog(new Etcd(host, connections)).unsafeHosts(cluster));
             }
             List<HostAccess> all = host.partitionHosts();
             Optional<VersionNumber> release =
                     ArchiveVersionReader.given(releases.archives().get(host, archiveRequest(call)));
-            List<Boolean> without = Parallel.all(all, h -> needsSnapshot(h, connections, to, release));
-            ClusterState cluster = ClusterQuery.at(host, connections);
+            List<Boolean> without = Parallel.all(all, h -> needsSnapshot(new Etcd(h, connections), to, release));
+            ClusterState cluster = new Etcd(host, connections).survey();
             return new State(
                     cluster,
                     all.stream()
@@ -121,13 +121,12 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
      * Whether the member would crash when started with the rollback version. One that already runs
      * it is safe.
      */
-    private boolean needsSnapshot(
-            HostAccess host, MemberAccessByHost connections, MinorVersion to, Optional<VersionNumber> release)
+    private boolean needsSnapshot(Etcd etcd, MinorVersion to, Optional<VersionNumber> release)
             throws Failure, InterruptedException {
-        Member member = discovery.on(host, connections.of(host).unit());
+        Member member = discovery.on(etcd.host(), etcd.access().unit());
         boolean runs = member.runningMinor().filter(to::equals).isPresent();
         VersionNumber next = RollbackVersion.of(member, to, release).orElse(oldest(to));
-        return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
+        return !runs && UnreadableWalEntries.wouldCrash(etcd.host(), member, next);
     }
 
     private static boolean isForPasswords(ModuleCall<RaftSnapshotArguments> call) {
@@ -187,19 +186,17 @@ public record RaftSnapshotModule(MemberDiscovery discovery, LocalReleaseCache re
     public Value.MapValue act(HostAccess host, ModuleCall<RaftSnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
         if (isForPasswords(call)) {
-            new PasswordLog(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access))
+            new PasswordLog(Etcd.of(host, call))
                     .truncate(call.args().appending().raftSnapshotTimeout());
             return ModuleCall.nothing();
         }
         if (act.isPrecaution()) {
-            new WalShortening(host, MemberAccessByHost.of(call, RaftSnapshotArguments::access), ImpactSettings.of(call))
+            new WalShortening(host, MemberAccessByHost.of(call), ImpactSettings.of(call))
                     .run(call.args().appending().raftSnapshotTimeout(), true);
             return ModuleCall.nothing();
         }
-        DowngradeSwitch switching = new DowngradeSwitch(
-                host,
-                MemberAccessByHost.of(call, RaftSnapshotArguments::access),
-                call.args().timeout());
+        DowngradeSwitch switching =
+                new DowngradeSwitch(Etcd.of(host, call), call.args().timeout());
         switching.enable(AFFECTED_MINOR);
         switching.cancel();
         return ModuleCall.nothing();

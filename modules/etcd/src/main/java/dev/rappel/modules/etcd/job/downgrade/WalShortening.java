@@ -12,9 +12,9 @@ import dev.rappel.modules.Countdown;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.EmptyEntries;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.cluster.impact.ForecastText;
@@ -136,8 +136,8 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
                 .toList();
         List<Measured> members = Parallel.all(hosts, each -> {
             MemberStatus status = cluster.on(each.name()).orElseThrow().status();
-            MemberTuning tuning = MemberTuning.read(each, connections, status);
-            return new Measured(each.name(), tuning, WalScan.read(each, connections, status, tuning));
+            MemberTuning tuning = MemberTuning.read(new Etcd(each, connections), status);
+            return new Measured(each.name(), tuning, WalScan.read(new Etcd(each, connections), status, tuning));
         });
         Map<String, WalScan> scans = members.stream().collect(Collectors.toMap(Measured::host, Measured::scan));
         Duration limit = settings.limit(members.stream().map(Measured::tuning).toList());
@@ -175,7 +175,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
         try {
             host.expireObservations();
             return WalScan.longestStall(
-                    measure(ClusterQuery.at(host, connections)).scans().values());
+                    measure(new Etcd(host, connections).survey()).scans().values());
         } catch (Failure unreadable) {
             return Duration.ZERO;
         }
@@ -196,7 +196,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
 
     private String shorten(Duration timeout) throws Failure, InterruptedException {
         Countdown countdown = new Countdown(host, timeout);
-        ClusterState cluster = ClusterQuery.at(host, connections);
+        ClusterState cluster = new Etcd(host, connections).survey();
         Need need = measure(cluster);
         List<String> retaining = need.retainingTooMuch(tolerated());
         if (!retaining.isEmpty()) {
@@ -248,7 +248,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
             WalScan scan = Objects.requireNonNull(need.scans().get(member.name()));
             target = Math.max(target, scan.snapshotIndex() + scan.snapshotCount() + 1);
         }
-        long appended = new EmptyEntries(host, connections, cluster).appendUntil(target, countdown);
+        long appended = new EmptyEntries(new Etcd(host, connections), cluster).appendUntil(target, countdown);
         // A member that runs with another snapshot-count than its files say never gets there.
         Duration grace = Collections.min(List.of(countdown.remaining(), Duration.ofSeconds(10)));
         Poller.until(
@@ -268,7 +268,7 @@ record WalShortening(HostAccess host, MemberAccessByHost connections, ImpactSett
 
     private List<ClusterProblem> withoutSnapshot(List<HostAccess> due, Map<String, WalScan> before)
             throws Failure, InterruptedException {
-        List<NewestRaftSnapshot> now = Parallel.all(due, each -> NewestRaftSnapshot.of(each, connections));
+        List<NewestRaftSnapshot> now = Parallel.all(due, each -> NewestRaftSnapshot.of(new Etcd(each, connections)));
         return now.stream()
                 .filter(newest -> newest.index()
                         <= Objects.requireNonNull(before.get(newest.host().name()))

@@ -12,8 +12,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
 import java.util.List;
@@ -39,14 +38,10 @@ public final class CorruptAlarmModule implements ResultlessModule<CorruptAlarmAr
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<CorruptAlarmArguments> call) {
-        return MemberAccessByHost.of(call, CorruptAlarmArguments::access);
-    }
-
     @Override
     public ObservationMethod<Boolean> observe(ModuleCall<CorruptAlarmArguments> call) {
-        return new ObservationMethod.Direct<>(host ->
-                ClusterQuery.at(host, connections(call)).alarms().stream().anyMatch(MemberAlarm::isCorrupt));
+        return new ObservationMethod.Direct<>(
+                host -> Etcd.of(host, call).survey().alarms().stream().anyMatch(MemberAlarm::isCorrupt));
     }
 
     @Override
@@ -65,11 +60,11 @@ public final class CorruptAlarmModule implements ResultlessModule<CorruptAlarmAr
     public Value.MapValue act(HostAccess host, ModuleCall<CorruptAlarmArguments> call, Act act)
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
-            DivergenceRules.requireUnanimity(new DataComparator(host, connections(call))
+            DivergenceRules.requireUnanimity(new DataComparator(Etcd.of(host, call))
                     .hashes(HashSettings.of(call, call.args().hash().hashTimeout())));
             return ModuleCall.nothing();
         }
-        try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+        try (EtcdClient rpc = Etcd.of(host, call).voter()) {
             for (MemberAlarm alarm : rpc.alarms()) {
                 if (alarm.isCorrupt()) {
                     rpc.disarm(alarm);

@@ -14,9 +14,8 @@ import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
@@ -72,10 +71,6 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<RemovalArguments> call) {
-        return MemberAccessByHost.of(call, RemovalArguments::access);
-    }
-
     @Override
     public ObservationMethod<State> observe(ModuleCall<RemovalArguments> call) {
         return call.done().isPresent()
@@ -85,8 +80,8 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
 
     private static State inspect(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, connections(call));
-        DataComparison revisions = new DataComparator(host, connections(call)).revisions(cluster);
+        ClusterState cluster = Etcd.of(host, call).survey();
+        DataComparison revisions = new DataComparator(Etcd.of(host, call)).revisions(cluster);
         if (!revisions.isDiverged() && cluster.alarms().stream().noneMatch(MemberAlarm::isCorrupt)) {
             return State.NONE;
         }
@@ -129,9 +124,9 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = connections(call);
+        Etcd etcd = Etcd.of(host, call);
         if (act.kind() == Act.Kind.CHECK) {
-            DataComparison comparison = new DataComparator(host, connections)
+            DataComparison comparison = new DataComparator(etcd)
                     .hashes(HashSettings.of(call, call.args().hash().hashTimeout()));
             DivergenceRules.requireDissent(comparison, RemovalCandidates.of(act).members());
             MemberReport.Answered successor =
@@ -141,9 +136,9 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
         long member = PlannedMemberRemoval.of(act).member();
         String aboutClients = "";
         if (call.done().orElseThrow().fields().get(SUCCESSOR) instanceof Value.Int(long successor, var _)) {
-            aboutClients = transferLeadership(host, connections, ImpactSettings.of(call), member, successor);
+            aboutClients = transferLeadership(etcd, ImpactSettings.of(call), member, successor);
         }
-        new MembershipChange(host, connections).remove(member);
+        new MembershipChange(etcd).remove(member);
         host.reportOutcome(act.subject() + " removed" + aboutClients);
         // Until it exits, later tasks would take its host for one that has a member.
         Poller.until(
@@ -152,7 +147,7 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
                 POLL_INTERVAL,
                 "the removed member to exit",
                 "the removed member has not exited",
-                () -> ClusterQuery.at(host, connections).byId(member).stream()
+                () -> etcd.survey().byId(member).stream()
                         .map(running -> new ClusterProblem(
                                 running.host(), "it still answers", "stop etcd on that host, then run again"))
                         .toList());
@@ -160,17 +155,17 @@ public final class DivergedMemberModule implements ResultlessModule<RemovalArgum
     }
 
     /** {@link LeadershipTransfer#from} would avoid the members that the alarm names, which may be the intact ones. */
-    private static String transferLeadership(
-            HostAccess host, MemberAccessByHost connections, ImpactSettings settings, long from, long to)
+    private static String transferLeadership(Etcd etcd, ImpactSettings settings, long from, long to)
             throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, connections);
+        ClusterState cluster = etcd.survey();
         Optional<MemberReport.Answered> leader =
                 cluster.leader().filter(member -> member.status().id() == from);
         if (leader.isEmpty()) {
             return "";
         }
-        host.reportProgress("transferring leadership to " + cluster.name(to));
-        return new LeadershipTransfer(connections, Optional.empty(), settings).request(host, cluster, leader.get(), to);
+        etcd.host().reportProgress("transferring leadership to " + cluster.name(to));
+        return new LeadershipTransfer(etcd.connections(), Optional.empty(), settings)
+                .request(etcd.host(), cluster, leader.get(), to);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.restart.MemberRestartArguments;
 import dev.rappel.modules.etcd.cluster.consistency.HashTimeout;
@@ -51,7 +52,8 @@ public record JoinArguments(
         @FlattenedRecord HashTimeout hash,
         @FlattenedRecord RaftSnapshotTimeout appending,
         @FlattenedRecord Waivers waivers,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     /** The write throughput of a slow disk. */
     private static final long SLOW_DISK_BYTES_PER_SECOND = 5_000_000;
 

@@ -22,8 +22,8 @@ import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
@@ -110,10 +110,6 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<JoinArguments> call) {
-        return MemberAccessByHost.of(call, JoinArguments::access);
-    }
-
     @Override
     public Optional<Path> localInput(ModuleCall<JoinArguments> call) {
         return call.args().certificates();
@@ -127,7 +123,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
     @Override
     public ObservationMethod<State> observe(ModuleCall<JoinArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            ClusterState cluster = SplitCheck.requireUnsplit(host, connections(call));
+            ClusterState cluster = SplitCheck.requireUnsplit(Etcd.of(host, call));
             Optional<MemberReport.Answered> own = cluster.on(host.name());
             // The first host reports for the whole play.
             boolean first = host.partitionHosts().getFirst().name().equals(host.name());
@@ -140,7 +136,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                         host,
                         cluster,
                         discovery,
-                        connections(call),
+                        MemberAccessByHost.of(call),
                         name -> call.on(name).address());
                 MembersToRemove leaving =
                         locator.resolve(RemovalArguments.names(call.args().leaving()));
@@ -150,7 +146,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 }
                 if (!voter && !leaving.includesHost(host.name())) {
                     List<ClusterProblem> divergence =
-                            new DataComparator(host, connections(call)).signsOfDivergence(cluster);
+                            new DataComparator(Etcd.of(host, call)).signsOfDivergence(cluster);
                     if (!divergence.isEmpty()) {
                         return new State(List.of(), Optional.empty(), divergence, List.of(), Notices.NONE);
                     }
@@ -165,7 +161,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                                 || remaining.instructions().isPresent());
                 if (joins
                         && PasswordLog.isAppliedBy34(cluster)
-                        && !new PasswordLog(host, connections(call))
+                        && !new PasswordLog(Etcd.of(host, call))
                                 .unsafeHosts(cluster)
                                 .isEmpty()) {
                     acts.addFirst(JoinStep.TruncateLog.act());
@@ -226,7 +222,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 .map(m -> JoinStep.Promote.act(m.name(), m.peerUrls()))
                 .toList();
         if (!promotion.isEmpty()) {
-            PeerConnections.all(host, connections(call), cluster).verify(host, Duration.ZERO);
+            PeerConnections.all(Etcd.of(host, call), cluster).verify(host, Duration.ZERO);
         }
         return JoinPlanner.Remaining.of(promotion);
     }
@@ -254,7 +250,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
     public Value.MapValue act(HostAccess host, ModuleCall<JoinArguments> call, Act act)
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
-            new DataComparator(host, connections(call))
+            new DataComparator(Etcd.of(host, call))
                     .compareOncePerRun(new ComparisonRequest(
                             ComparisonPurpose.BEFORE_CHANGE,
                             HashSettings.of(call, call.args().hash().hashTimeout())))
@@ -264,15 +260,15 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
         StepRunner.run(host, act.subject() + " was not changed", act.steps());
         Optional<JoinStep> step = act.effects(JoinStep.class).findFirst();
         if (step.isPresent()) {
-            MembershipChange change = new MembershipChange(host, connections(call));
+            MembershipChange change = new MembershipChange(Etcd.of(host, call));
             switch (step.get()) {
                 case JoinStep.CopyFile file -> copy(host, file);
                 case JoinStep.TruncateLog() ->
-                    new PasswordLog(host, connections(call))
+                    new PasswordLog(Etcd.of(host, call))
                             .truncate(call.args().appending().raftSnapshotTimeout());
                 case JoinStep.CancelDowngrade() ->
                     JoinVersions.cancelDowngrade(
-                            host, connections(call), call.args().timeout());
+                            Etcd.of(host, call), call.args().timeout());
                 case JoinStep.Add(List<String> urls) ->
                     change.until(
                             list -> list.stream().anyMatch(m -> m.peerUrls().equals(urls)),
@@ -280,7 +276,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                             member -> member.addLearner(urls));
                 case JoinStep.Start() -> {
                     Member member = discovery.on(host, call.args().access().unit());
-                    long data = largestDatabase(ClusterQuery.at(host, connections(call)));
+                    long data = largestDatabase(Etcd.of(host, call).survey());
                     start.start(
                             host,
                             JoinArguments.start(call, data, MemberTimeouts.toStart(member)),
@@ -288,12 +284,13 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 }
                 case JoinStep.Promote(List<String> urls) -> {
                     // A learner that can only dial out catches up too, but must not get a vote.
-                    ClusterState cluster = ClusterQuery.at(host, connections(call));
-                    PeerConnections.all(host, connections(call), cluster)
+                    ClusterState cluster = Etcd.of(host, call).survey();
+                    PeerConnections.all(Etcd.of(host, call), cluster)
                             .verify(host, call.args().deadline().orElse(MEMBERSHIP_TIMEOUT));
                     // A learner accepts no login, so one that somebody else has started is harmless until now.
                     if (PasswordLog.isAppliedBy34(cluster)) {
-                        EmptyPasswords.requireLikePeers(host, cluster.voters(host.partitionHosts()), connections(call));
+                        EmptyPasswords.requireLikePeers(
+                                host, cluster.voters(host.partitionHosts()), MemberAccessByHost.of(call));
                     }
                     change.until(
                             list -> learner(list, urls).isEmpty(),

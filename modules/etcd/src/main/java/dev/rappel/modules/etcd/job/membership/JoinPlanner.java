@@ -14,7 +14,7 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.format.config.ConfigSetting;
@@ -347,7 +347,7 @@ record JoinPlanner(
      * @param template the host whose options the new member gets
      */
     private Notices checkStart(MemberStart start, HostAccess template) throws Failure, InterruptedException {
-        StartFindings findings = StartChecks.run(host, start, MemberAccessByHost.of(call, JoinArguments::access))
+        StartFindings findings = StartChecks.run(Etcd.of(host, call), start)
                 .withHelp(StartCheck.LISTEN_URLS, "free the port on %s, or set its etcd_address".formatted(host.name()))
                 .withHelp(StartCheck.OPTIONS, correctTemplate(template))
                 .withHelp(StartCheck.FORCE_NEW_CLUSTER, correctTemplate(template));
@@ -457,8 +457,7 @@ record JoinPlanner(
                             .formatted(template.host(), template.status().version(), installed),
                     "restore the running version's binary and configuration on that host: it is the template for the new member");
         }
-        if (PendingDowngradeProbe.pending(host, MemberAccessByHost.of(call, JoinArguments::access), cluster)
-                == DowngradeStatus.ON) {
+        if (PendingDowngradeProbe.pending(Etcd.of(host, call), cluster) == DowngradeStatus.ON) {
             throw refused(
                     "a downgrade is enabled, and no member can join until it has ended",
                     PendingDowngradeProbe.CANCEL_HELP);
@@ -531,8 +530,7 @@ record JoinPlanner(
     }
 
     private Optional<String> defaultMemberData(Member newHost) throws Failure, InterruptedException {
-        boolean runsDefault = newHost.process().isPresent()
-                && ClusterQuery.runsEmptyDefaultMember(host, MemberAccessByHost.of(call, JoinArguments::access));
+        boolean runsDefault = newHost.process().isPresent() && ClusterQuery.runsEmptyDefaultMember(Etcd.of(host, call));
         return newHost.data().stream()
                 .filter(directory -> runsDefault && directory.isOpen())
                 .findFirst()

@@ -5,11 +5,9 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.access.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.Majority;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import java.time.Duration;
@@ -70,11 +68,11 @@ final class JoinVersions {
      * Cancels the downgrade and waits until no member reports it, because a successful reply does not prove that it
      * was cancelled.
      */
-    static void cancelDowngrade(HostAccess host, MemberAccessByHost connections, Duration timeout)
-            throws Failure, InterruptedException {
+    static void cancelDowngrade(Etcd etcd, Duration timeout) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         Countdown time = new Countdown(host, timeout);
         while (true) {
-            ClusterState cluster = ClusterQuery.at(host, connections);
+            ClusterState cluster = etcd.survey();
             if (cluster.hasQuorum() && !cluster.enabledDowngrade().isPresent()) {
                 return;
             }
@@ -86,7 +84,7 @@ final class JoinVersions {
             Optional<String> newest = template(cluster).map(MemberReport::host);
             for (HostAccess voter : host.partitionHosts()) {
                 if (newest.equals(Optional.of(voter.name()))) {
-                    try (EtcdClient client = MemberConnector.open(voter, connections)) {
+                    try (EtcdClient client = etcd.on(voter).client()) {
                         client.downgrade(DowngradeAction.CANCEL, "", EtcdClient.CALL_TIMEOUT.multipliedBy(4));
                     }
                 }

@@ -19,8 +19,8 @@ import dev.rappel.modules.etcd.access.probe.Deployment;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
@@ -114,10 +114,6 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<RemovalArguments> call) {
-        return MemberAccessByHost.of(call, RemovalArguments::access);
-    }
-
     @Override
     public ObservationMethod<State> observe(ModuleCall<RemovalArguments> call) {
         return call.args().names().isEmpty()
@@ -126,12 +122,12 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     }
 
     private State inspect(HostAccess host, ModuleCall<RemovalArguments> call) throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        ClusterState cluster = Etcd.of(host, call).survey();
         MembersToRemove leaving = new MemberLocator(
                         host,
                         cluster,
                         discovery,
-                        connections(call),
+                        MemberAccessByHost.of(call),
                         name -> call.on(name).address())
                 .resolve(call.args().names());
         if (!leaving.includesHost(host.name())) {
@@ -174,17 +170,13 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                         .isEmpty()) {
             // It would be stopped without a guard, as a member that no longer counts.
             Optional<ListedMember> heard = PeerContact.findHeard(
-                    host,
-                    connections(call),
-                    cluster,
-                    leaving.lost(),
-                    call.args().timeout());
+                    Etcd.of(host, call), cluster, leaving.lost(), call.args().timeout());
             if (heard.isPresent()) {
                 throw PeerContact.notLost(heard.get());
             }
         }
         int voters = votersAfterRemoval(cluster, leaving);
-        DataComparator comparator = new DataComparator(host, connections(call));
+        DataComparator comparator = new DataComparator(Etcd.of(host, call));
         List<ClusterProblem> divergence = serving.isPresent() ? comparator.signsOfDivergence(cluster) : List.of();
         // Only damaged data justifies leaving two voters, so this is the one plan that needs hashes.
         boolean dissents = serving.filter(m -> !m.learner()).isPresent()
@@ -297,10 +289,10 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = connections(call);
-        GuardVerdict verdict = RestartGuard.forInterruption().evaluate(host, () -> ClusterQuery.at(host, connections));
+        Etcd etcd = Etcd.of(host, call);
+        GuardVerdict verdict = RestartGuard.forInterruption().evaluate(host, () -> etcd.survey());
         return verdict instanceof GuardVerdict.Denied denied && act.steps().isEmpty()
-                ? ofTwo(denied, ClusterQuery.at(host, connections), host.name())
+                ? ofTwo(denied, etcd.survey(), host.name())
                 : verdict;
     }
 
@@ -335,26 +327,21 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = connections(call);
+        Etcd etcd = Etcd.of(host, call);
         if (act.kind() == Act.Kind.CHECK) {
             DivergenceRules.requireSafeLeave(
-                    new DataComparator(host, connections)
+                    new DataComparator(etcd)
                             .compareOncePerRun(new ComparisonRequest(
                                     ComparisonPurpose.DECISION,
                                     HashSettings.of(call, call.args().hash().hashTimeout()))),
                     RemovalCandidates.of(act).members());
         } else if (LeadershipTransfer.is(act)) {
-            var _ = new LeadershipTransfer(connections, Optional.empty(), ImpactSettings.of(call)).from(host);
+            var _ = new LeadershipTransfer(etcd.connections(), Optional.empty(), ImpactSettings.of(call)).from(host);
         } else if (act.disrupts() && act.steps().isEmpty()) {
-            new MembershipChange(host, connections)
-                    .remove(PlannedMemberRemoval.of(act).member());
+            new MembershipChange(etcd).remove(PlannedMemberRemoval.of(act).member());
         } else if (act.disrupts()) {
             StepRunner.run(host, act.subject() + " was not stopped", act.steps());
-            remove(
-                    host,
-                    connections,
-                    PlannedMemberRemoval.of(act).member(),
-                    call.args().waivers());
+            remove(etcd, PlannedMemberRemoval.of(act).member(), call.args().waivers());
         } else {
             for (Step step : act.steps()) {
                 ScriptResult result = StepRunner.run(host, step);
@@ -368,13 +355,13 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     }
 
     /** Removes the stopped member, and starts it again if the removal fails. */
-    private void remove(HostAccess host, MemberAccessByHost connections, long member, Waivers waivers)
-            throws Failure, InterruptedException {
+    private void remove(Etcd etcd, long member, Waivers waivers) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         try {
-            new MembershipChange(host, connections).remove(member);
+            new MembershipChange(etcd).remove(member);
         } catch (Failure refused) {
-            Member local = discovery.on(host, connections.of(host).unit());
-            Optional<HostProblem> blocker = StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, local), connections)
+            Member local = discovery.on(host, etcd.access().unit());
+            Optional<HostProblem> blocker = StartChecks.run(etcd, MemberStart.of(Occasion.ROLLBACK, local))
                     .refusal(host, waivers);
             if (blocker.isPresent()) {
                 throw refused.help(local.unit() + " stays stopped: " + blocker.get());

@@ -13,7 +13,7 @@ import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.cluster.consistency.DataComparator;
 import dev.rappel.modules.etcd.cluster.consistency.HashSettings;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
@@ -46,10 +46,6 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<RemovalArguments> call) {
-        return MemberAccessByHost.of(call, RemovalArguments::access);
-    }
-
     @Override
     public ObservationMethod<LostMemberSearch> observe(ModuleCall<RemovalArguments> call) {
         // Don't search again: another member may be lost too, and is removed in a separate run.
@@ -60,20 +56,19 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
 
     private static LostMemberSearch search(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
-        ClusterState cluster = SplitCheck.requireUnsplit(host, connections(call));
+        ClusterState cluster = SplitCheck.requireUnsplit(Etcd.of(host, call));
         LostMemberSearch search = LostMemberSearch.in(MembersToRemove.find(
                 call.args().names(),
                 cluster,
                 LearnerHosts.find(host, cluster, name -> call.on(name).address())));
         if (search instanceof LostMemberSearch.Named named
-                && !new DataComparator(host, connections(call))
+                && !new DataComparator(Etcd.of(host, call))
                         .signsOfDivergence(cluster)
                         .isEmpty()) {
             search = new LostMemberSearch.Disputed(named);
         }
         return PeerContact.findHeard(
-                        host,
-                        connections(call),
+                        Etcd.of(host, call),
                         cluster,
                         search.suspects(),
                         call.args().timeout())
@@ -130,10 +125,10 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
     public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         if (act.kind() == Act.Kind.CHECK) {
-            DivergenceRules.requireMajority(new DataComparator(host, connections(call))
+            DivergenceRules.requireMajority(new DataComparator(Etcd.of(host, call))
                     .hashes(HashSettings.of(call, call.args().hash().hashTimeout())));
         } else {
-            new MembershipChange(host, connections(call))
+            new MembershipChange(Etcd.of(host, call))
                     .remove(PlannedMemberRemoval.of(act).member());
         }
         return ModuleCall.nothing();

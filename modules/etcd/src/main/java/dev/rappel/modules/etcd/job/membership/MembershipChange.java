@@ -8,10 +8,8 @@ import dev.rappel.modules.etcd.access.rpc.EtcdError;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.RpcReason;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +26,7 @@ import java.util.function.Predicate;
  *
  * @param host the host that the task runs on
  */
-record MembershipChange(HostAccess host, MemberAccessByHost connections) {
+record MembershipChange(Etcd etcd) {
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -54,13 +52,14 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      *     an unanswered request may still have been applied
      */
     void until(Predicate<List<ListedMember>> done, Duration timeout, Call call) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(host, timeout);
+        Countdown countdown = new Countdown(etcd.host(), timeout);
         while (true) {
-            ClusterState cluster = ClusterQuery.at(host, connections);
+            ClusterState cluster = etcd.survey();
             if (!cluster.listed().isEmpty() && done.test(cluster.listed())) {
                 return;
             }
-            try (EtcdClient member = MemberConnector.open(coordinator(cluster, host.partitionHosts()), connections)) {
+            try (EtcdClient member =
+                    etcd.on(coordinator(cluster, etcd.host().partitionHosts())).client()) {
                 call.to(member);
             } catch (Failure refused) {
 
@@ -69,9 +68,10 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                         || countdown.isOver()) {
                     throw refused;
                 }
-                host.reportProgress(
-                        "waiting for etcd to accept the membership change " + countdown + ": " + refused.why());
-                host.pause(POLL_INTERVAL);
+                etcd.host()
+                        .reportProgress(
+                                "waiting for etcd to accept the membership change " + countdown + ": " + refused.why());
+                etcd.host().pause(POLL_INTERVAL);
             }
         }
     }
@@ -82,14 +82,14 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      */
     void remove(long id) throws Failure, InterruptedException {
         until(list -> list.stream().noneMatch(m -> m.id() == id), REMOVAL_TIMEOUT, member -> member.remove(id));
-        Countdown countdown = new Countdown(host, REMOVAL_TIMEOUT);
-        while (!isKnown(ClusterQuery.at(host, connections), id)) {
+        Countdown countdown = new Countdown(etcd.host(), REMOVAL_TIMEOUT);
+        while (!isKnown(etcd.survey(), id)) {
             if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the cluster membership was not changed")
                         .why("no other member has applied the removal of " + MemberStatus.hex(id) + " yet")
                         .help("check the cluster: etcdctl member list");
             }
-            host.pause(POLL_INTERVAL);
+            etcd.host().pause(POLL_INTERVAL);
         }
     }
 

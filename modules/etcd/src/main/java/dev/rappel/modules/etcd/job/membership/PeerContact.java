@@ -7,8 +7,8 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,24 +48,19 @@ record PeerContact(boolean connected, double receivedBytes) {
 
     /** Returns a voter among {@code suspects} that is still in contact with the healthy members. */
     static Optional<ListedMember> findHeard(
-            HostAccess host,
-            MemberAccessByHost connections,
-            ClusterState cluster,
-            List<ListedMember> suspects,
-            Duration timeout)
+            Etcd etcd, ClusterState cluster, List<ListedMember> suspects, Duration timeout)
             throws Failure, InterruptedException {
-        List<HostAccess> witnesses = cluster.voters(host.partitionHosts());
+        List<HostAccess> witnesses = cluster.voters(etcd.host().partitionHosts());
         List<ListedMember> voters =
                 suspects.stream().filter(member -> !member.learner()).toList();
         if (witnesses.isEmpty() || voters.isEmpty()) {
             return Optional.empty();
         }
         // A stray member accepts its former peers' connections, but does not vote.
-        Collection<ListedMember> strays =
-                ClusterQuery.strayMembers(host, connections).values();
+        Collection<ListedMember> strays = ClusterQuery.strayMembers(etcd).values();
         return findHeard(
-                host,
-                () -> read(witnesses, connections),
+                etcd.host(),
+                () -> read(witnesses, etcd.connections()),
                 voters.stream().filter(voter -> !strays.contains(voter)).toList(),
                 timeout);
     }
@@ -113,7 +108,7 @@ record PeerContact(boolean connected, double receivedBytes) {
             throws Failure, InterruptedException {
         Map<String, String> metrics = new HashMap<>();
         for (HostAccess witness : witnesses) {
-            try (EtcdClient client = MemberConnector.open(witness, connections)) {
+            try (EtcdClient client = new Etcd(witness, connections).client()) {
                 metrics.put(witness.name(), client.metrics());
             }
         }

@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.CommaSeparated;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.consistency.HashTimeout;
 import dev.rappel.modules.etcd.member.start.Waivers;
@@ -35,7 +36,8 @@ public record RemovalArguments(
 
         @FlattenedRecord HashTimeout hash,
         @FlattenedRecord Waivers waivers,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     static final String VARIABLE = "etcd_remove";
 
     /** The member names, split at commas. */

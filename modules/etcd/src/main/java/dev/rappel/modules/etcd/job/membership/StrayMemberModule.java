@@ -11,7 +11,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -55,8 +55,7 @@ public record StrayMemberModule(MemberDiscovery discovery)
     }
 
     private State inspect(HostAccess host, ModuleCall<RemovalArguments> call) throws Failure, InterruptedException {
-        ListedMember entry = ClusterQuery.strayMembers(host, MemberAccessByHost.of(call, RemovalArguments::access))
-                .get(host.name());
+        ListedMember entry = ClusterQuery.strayMembers(Etcd.of(host, call)).get(host.name());
         return entry != null && call.args().names().stream().anyMatch(name -> MembersToRemove.isCalled(entry, name))
                 ? new State(Optional.of(discovery.on(host, call.args().access().unit())))
                 : State.NONE;

@@ -8,8 +8,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.Member;
@@ -57,8 +56,7 @@ final class LaterSteps {
      * Checks authentication and the members' options; queries nothing if there is no later step.
      */
     static Findings ofCluster(
-            HostAccess host,
-            MemberAccessByHost connections,
+            Etcd etcd,
             MemberDiscovery discovery,
             MinorVersion from,
             MinorVersion target,
@@ -69,32 +67,27 @@ final class LaterSteps {
         if (from.towards(target).equals(target)) {
             return Findings.NONE;
         }
-        if (reach34(from, target) && !kept.keepAuthentication() && hasAuthentication(host, connections)) {
+        if (reach34(from, target) && !kept.keepAuthentication() && hasAuthentication(etcd)) {
             problems.add(PreflightChecks.AUTHENTICATION_ACROSS_34);
         }
-        return Parallel.all(host.partitionHosts(), each -> ofHost(each, connections, discovery, target, waivers))
+        return Parallel.all(etcd.host().partitionHosts(), each -> ofHost(etcd.on(each), discovery, target, waivers))
                 .stream()
                 .reduce(new Findings(problems, Notices.NONE), Findings::and);
     }
 
-    private static boolean hasAuthentication(HostAccess host, MemberAccessByHost connections)
-            throws InterruptedException {
-        try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
+    private static boolean hasAuthentication(Etcd etcd) throws InterruptedException {
+        try (EtcdClient rpc = etcd.voter()) {
             return rpc.authStatus() == AuthStatus.ON;
         } catch (Failure unavailable) {
             return false; // The first step's preflight reports why.
         }
     }
 
-    private static Findings ofHost(
-            HostAccess host,
-            MemberAccessByHost connections,
-            MemberDiscovery discovery,
-            MinorVersion target,
-            Waivers waivers)
+    private static Findings ofHost(Etcd etcd, MemberDiscovery discovery, MinorVersion target, Waivers waivers)
             throws InterruptedException {
+        HostAccess host = etcd.host();
         try {
-            Member member = discovery.on(host, connections.of(host).unit());
+            Member member = discovery.on(host, etcd.access().unit());
             // In the middle of a step, the files may already be written for the next minor.
             if (member.hasPendingRestart()) {
                 return Findings.NONE;
@@ -107,8 +100,7 @@ final class LaterSteps {
                     .map(problem -> new ClusterProblem(
                             host.name(), "a later step would be refused: " + problem.what(), problem.help()))
                     .toList();
-            Notices files =
-                    ofFiles(host, connections, member, running.get(), target).notices(waivers);
+            Notices files = ofFiles(etcd, member, running.get(), target).notices(waivers);
             return new Findings(problems, Notices.of(files.hazards()).on(host.name()));
         } catch (Failure unavailable) {
             return Findings.NONE; // The first step's preflight reports why.
@@ -116,21 +108,18 @@ final class LaterSteps {
     }
 
     /** Checks the files that an upgrade beyond the next minor version must be able to read. */
-    private static StartFindings ofFiles(
-            HostAccess host, MemberAccessByHost connections, Member member, MinorVersion running, MinorVersion target)
+    private static StartFindings ofFiles(Etcd etcd, Member member, MinorVersion running, MinorVersion target)
             throws Failure, InterruptedException {
         if (running.next().compareTo(target) >= 0) {
             return StartFindings.NONE;
         }
         // The first step's preflight reports what it finds too.
-        Set<StartCheck> failing =
-                StartChecks.run(host, MemberStart.ofPreflight(member, running.next()), connections).all().stream()
-                        .map(StartFindings.Finding::check)
-                        .collect(Collectors.toSet());
-        return new StartFindings(
-                StartChecks.run(host, MemberStart.ofPreflight(member, target), connections).all().stream()
-                        .filter(finding -> !failing.contains(finding.check()))
-                        .toList());
+        Set<StartCheck> failing = StartChecks.run(etcd, MemberStart.ofPreflight(member, running.next())).all().stream()
+                .map(StartFindings.Finding::check)
+                .collect(Collectors.toSet());
+        return new StartFindings(StartChecks.run(etcd, MemberStart.ofPreflight(member, target)).all().stream()
+                .filter(finding -> !failing.contains(finding.check()))
+                .toList());
     }
 
     /** Checks the release of each step, given in order. */

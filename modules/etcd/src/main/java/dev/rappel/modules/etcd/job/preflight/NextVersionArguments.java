@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
@@ -30,7 +31,8 @@ public record NextVersionArguments(
         @FlattenedRecord KeptAuthentication authentication,
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access,
-        @FlattenedRecord ArchiveOptions archiveOptions) {
+        @FlattenedRecord ArchiveOptions archiveOptions)
+        implements EtcdArguments {
     public NextVersionArguments {
         if (target.parts().size() < 2) {
             throw new IllegalArgumentException("`target` must be a version such as 3.7.4 or 3.7");

@@ -17,8 +17,7 @@ import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.change.binary.ArchiveArchitectureReader;
 import dev.rappel.modules.etcd.change.binary.ArchiveRequest;
@@ -114,10 +113,9 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
     @Override
     public ObservationMethod<State> observe(ModuleCall<NextVersionArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            List<MemberStatus> members =
-                    ClusterQuery.at(host, MemberAccessByHost.of(call, NextVersionArguments::access)).answered().stream()
-                            .map(MemberReport.Answered::status)
-                            .toList();
+            List<MemberStatus> members = Etcd.of(host, call).survey().answered().stream()
+                    .map(MemberReport.Answered::status)
+                    .toList();
             Set<VersionNumber> running = members.stream()
                     .flatMap(status -> VersionNumber.parse(status.version()).stream())
                     .collect(Collectors.toSet());
@@ -135,8 +133,7 @@ public record NextVersionModule(MemberDiscovery discovery, ReleaseArchives archi
                     releases,
                     false,
                     LaterSteps.ofCluster(
-                            host,
-                            MemberAccessByHost.of(call, NextVersionArguments::access),
+                            Etcd.of(host, call),
                             discovery,
                             from,
                             target,

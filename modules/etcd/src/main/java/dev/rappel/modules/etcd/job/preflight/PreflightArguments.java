@@ -8,6 +8,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.binary.ArchiveOptions;
 import dev.rappel.modules.etcd.member.discovery.StagingOptions;
@@ -80,7 +81,8 @@ public record PreflightArguments(
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access,
         @FlattenedRecord ArchiveOptions archiveOptions,
-        @FlattenedRecord StagingOptions staging) {
+        @FlattenedRecord StagingOptions staging)
+        implements EtcdArguments {
     public PreflightArguments {
         if (to.parts().size() < 2) {
             throw new IllegalArgumentException("`to` must be a version such as 3.6.14 or 3.6");

@@ -11,10 +11,9 @@ import dev.rappel.modules.etcd.access.rpc.AuthStatus;
 import dev.rappel.modules.etcd.access.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.change.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.change.binary.LocalReleaseCache;
@@ -59,49 +58,40 @@ record PreflightContext(
 
     /** Inspects all hosts and members in parallel. */
     static PreflightContext at(
-            HostAccess host,
-            MemberAccessByHost connections,
-            ModuleCall<PreflightArguments> call,
-            MemberDiscovery discovery,
-            LocalReleaseCache releases)
+            Etcd etcd, ModuleCall<PreflightArguments> call, MemberDiscovery discovery, LocalReleaseCache releases)
             throws Failure, InterruptedException {
-        List<HostAccess> all = host.partitionHosts();
+        List<HostAccess> all = etcd.host().partitionHosts();
         List<HostReport> hosts;
         ClusterState cluster;
-        try (Parallel.Pending<ClusterState> members = Parallel.start(() -> ClusterQuery.at(host, connections))) {
+        try (Parallel.Pending<ClusterState> members = Parallel.start(() -> etcd.survey())) {
             hosts = Parallel.all(
                     all,
                     h -> inspect(
-                            h,
-                            connections,
+                            etcd.on(h),
                             call.on(h.name()),
                             MinorVersion.of(call.args().to()),
                             discovery));
             cluster = members.get();
         }
-        AuthStatus account = authStatus(all, hosts, cluster, connections);
+        AuthStatus account = authStatus(all, hosts, cluster, etcd.connections());
         // Without a user, etcd would reject this request; the missing user is reported elsewhere.
         DowngradeStatus pending =
-                account == AuthStatus.ON && connections.of(host).user().isEmpty()
+                account == AuthStatus.ON && etcd.access().user().isEmpty()
                         ? DowngradeStatus.UNKNOWN
-                        : PendingDowngradeProbe.pending(host, connections, cluster);
+                        : PendingDowngradeProbe.pending(etcd, cluster);
         List<DatabaseUsage> nearQuota = call.args().authentication().keepAuthentication()
-                ? DatabaseUsage.ofCluster(host, connections).stream()
+                ? DatabaseUsage.ofCluster(etcd).stream()
                         .filter(DatabaseUsage::isNearQuota)
                         .toList()
                 : List.of();
         return new PreflightContext(
-                hosts, cluster, account, pending, HostReleases.of(host, hosts, call, releases), nearQuota);
+                hosts, cluster, account, pending, HostReleases.of(etcd.host(), hosts, call, releases), nearQuota);
     }
 
-    private static HostReport inspect(
-            HostAccess host,
-            MemberAccessByHost connections,
-            PreflightArguments args,
-            MinorVersion to,
-            MemberDiscovery discovery)
+    private static HostReport inspect(Etcd etcd, PreflightArguments args, MinorVersion to, MemberDiscovery discovery)
             throws InterruptedException {
-        String unit = connections.of(host).unit();
+        HostAccess host = etcd.host();
+        String unit = etcd.access().unit();
         try {
             double before = System.currentTimeMillis() / 1e3;
             long start = System.nanoTime();
@@ -114,7 +104,7 @@ record PreflightContext(
                     : args.staging().inspect(host, discovered);
             try (var packaged = Parallel.start(() -> PackagedBinary.on(host, member))) {
                 StartFindings findings = member.isDeployed() && member.host().isRoot()
-                        ? StartChecks.run(host, MemberStart.ofPreflight(member, to), connections)
+                        ? StartChecks.run(etcd, MemberStart.ofPreflight(member, to))
                         : StartFindings.NONE;
                 List<PackagedBinary> owned = List.of();
                 try {
@@ -168,14 +158,14 @@ record PreflightContext(
 
     private static AuthStatus authStatus(List<HostAccess> asked, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return Parallel.all(asked, h -> authStatus(h, connections)).stream()
+        return Parallel.all(asked, h -> authStatus(new Etcd(h, connections))).stream()
                 .filter(a -> a != AuthStatus.UNKNOWN)
                 .findFirst()
                 .orElse(AuthStatus.UNKNOWN);
     }
 
-    private static AuthStatus authStatus(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+    private static AuthStatus authStatus(Etcd etcd) throws InterruptedException {
+        try (EtcdClient rpc = etcd.client()) {
             return rpc.authStatus();
         } catch (Failure e) {
             return AuthStatus.UNKNOWN;

@@ -16,8 +16,7 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.AuthStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MembersOutsidePlay;
 import dev.rappel.modules.etcd.change.binary.ArchiveRequest;
 import dev.rappel.modules.etcd.change.binary.LocalReleaseCache;
@@ -135,13 +134,12 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
 
     private State inspect(HostAccess host, ModuleCall<PreflightArguments> call) throws Failure, InterruptedException {
         PreflightArguments args = call.args();
-        MemberAccessByHost connections = MemberAccessByHost.of(call, PreflightArguments::access);
+        Etcd etcd = Etcd.of(host, call);
         // In a run the guard makes these probes, right before each restart. A rollback must work on a degraded cluster.
         boolean probesPeers = host.isPlanning() && !args.back();
-        try (Parallel.Pending<List<ClusterProblem>> isolated = Parallel.start(() -> probesPeers
-                ? PeerConnections.isolatedVoters(host, connections, ClusterQuery.at(host, connections))
-                : List.of())) {
-            PreflightContext context = PreflightContext.at(host, connections, call, discovery, releases);
+        try (Parallel.Pending<List<ClusterProblem>> isolated =
+                Parallel.start(() -> probesPeers ? PeerConnections.isolatedVoters(etcd, etcd.survey()) : List.of())) {
+            PreflightContext context = PreflightContext.at(etcd, call, discovery, releases);
             return new State(
                     context,
                     v2Bytes(host, context, VersionStep.of(context, args)),

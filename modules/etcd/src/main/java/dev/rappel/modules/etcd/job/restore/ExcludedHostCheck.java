@@ -5,9 +5,9 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.job.restore.ExcludedMemberProbe.Finding;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -119,6 +119,6 @@ record ExcludedHostCheck(
         // QuorumProbe retries a member in a crash loop.
         return QuorumProbe.at(host, access, timeout).finding() == QuorumProbe.Finding.LOST
                 ? ExcludedMemberProbe.withoutStatus(member, Finding.NO_QUORUM, "")
-                : ExcludedMemberProbe.query(member, () -> MemberConnector.open(host, access), timeout);
+                : ExcludedMemberProbe.query(member, () -> new Etcd(host, access).client(), timeout);
     }
 }

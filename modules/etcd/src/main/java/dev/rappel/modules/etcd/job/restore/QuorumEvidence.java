@@ -5,7 +5,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,30 +22,28 @@ import java.util.stream.Collectors;
  */
 public record QuorumEvidence(List<ClusterProblem> doubts, boolean hasExcludedMembers) {
     /** @param excludedHosts the addresses of the inventory's hosts that are not in the play, by name */
-    public static QuorumEvidence of(
-            HostAccess host,
-            MemberDiscovery discovery,
-            MemberAccessByHost connections,
-            Map<String, String> excludedHosts)
+    public static QuorumEvidence of(Etcd etcd, MemberDiscovery discovery, Map<String, String> excludedHosts)
             throws Failure, InterruptedException {
-        List<HostAccess> hosts = host.partitionHosts();
-        List<QuorumProbe> probes =
-                Parallel.all(hosts, each -> QuorumProbe.at(each, connections.of(each), QuorumProbe.FULL_TIMEOUT));
+        List<HostAccess> hosts = etcd.host().partitionHosts();
+        List<QuorumProbe> probes = Parallel.all(
+                hosts, each -> QuorumProbe.at(each, etcd.connections().of(each), QuorumProbe.FULL_TIMEOUT));
         List<MemberToRestore> members = Parallel.all(
                 hosts,
-                each -> MemberToRestore.on(each, discovery, connections.of(each).unit(), Optional.empty()));
+                each -> MemberToRestore.on(
+                        each, discovery, etcd.connections().of(each).unit(), Optional.empty()));
         String initialCluster = members.stream().map(MemberToRestore::inCluster).collect(Collectors.joining(","));
         Predicate<ListedMember> included = listed -> ExcludedMember.isIncluded(listed, members, initialCluster);
         List<ExcludedMemberProbe> excluded = ExcludedMemberProbe.all(
                 ExcludedMember.of(members, initialCluster, List.of(), excludedHosts),
                 hosts,
-                connections,
+                etcd.connections(),
                 included,
                 QuorumProbe.FULL_TIMEOUT);
         return of(
                 probes,
-                new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
-                        .refine(excluded, host, excludedHosts),
+                new ExcludedHostCheck(
+                                discovery, members.getFirst(), etcd.connections(), included, QuorumProbe.FULL_TIMEOUT)
+                        .refine(excluded, etcd.host(), excludedHosts),
                 members);
     }
 

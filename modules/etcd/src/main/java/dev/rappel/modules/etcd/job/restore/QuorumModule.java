@@ -8,7 +8,10 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -16,7 +19,7 @@ import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
 /** Reports whether the cluster has lost its quorum. */
 public record QuorumModule(MemberDiscovery discovery) implements ReadOnlyModule<QuorumModule.Arguments, Boolean> {
     /** Arguments of {@code etcd.quorum}. */
-    public record Arguments(@FlattenedRecord MemberAccess access) {}
+    public record Arguments(@FlattenedRecord MemberAccess access) implements EtcdArguments {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.quorum", Arguments.class, """
             Checks for a lost quorum, also through members outside the play. A running member that cannot be \
@@ -37,15 +40,16 @@ public record QuorumModule(MemberDiscovery discovery) implements ReadOnlyModule<
 
     @Override
     public ObservationMethod<Boolean> observe(ModuleCall<Arguments> call) {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, Arguments::access);
-        return new ObservationMethod.Direct<>(
-                host -> ClusterQuery.atBriefly(host, connections).listed().isEmpty()
-                        && QuorumEvidence.of(
-                                        host,
-                                        discovery,
-                                        connections,
-                                        call.excludedHosts().get())
-                                .provesLoss());
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
+        return new ObservationMethod.Direct<>(host -> new Etcd(host, connections)
+                        .survey(Scope.PLAY, Wait.BRIEF)
+                        .listed()
+                        .isEmpty()
+                && QuorumEvidence.of(
+                                new Etcd(host, connections),
+                                discovery,
+                                call.excludedHosts().get())
+                        .provesLoss());
     }
 
     @Override

@@ -5,8 +5,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.EtcdError;
 import dev.rappel.modules.etcd.access.rpc.RpcReason;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +92,7 @@ record QuorumProbe(String host, Finding finding, String detail) {
 
     private static Optional<Failure> read(HostAccess host, MemberAccess access, Duration timeout)
             throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, access)) {
+        try (EtcdClient rpc = new Etcd(host, access).client()) {
             var _ = rpc.read(timeout);
             return Optional.empty();
         } catch (Failure failure) {

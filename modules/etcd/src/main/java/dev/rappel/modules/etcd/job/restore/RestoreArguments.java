@@ -9,6 +9,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public record RestoreArguments(
         Duration deadline,
 
         @FlattenedRecord MemberAccess access)
-        implements QueriesExcludedHosts, RestoresClusterData {
+        implements QueriesExcludedHosts, RestoresClusterData, EtcdArguments {
     public RestoreArguments {
         if (snapshot.isEmpty() && salvaged.isEmpty()) {
             throw new IllegalArgumentException("`snapshot` or `salvaged` must be given");

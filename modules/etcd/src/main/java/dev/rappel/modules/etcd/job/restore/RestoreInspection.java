@@ -47,7 +47,7 @@ final class RestoreInspection {
         this.call = call;
         this.args = call.args();
         this.discovery = discovery;
-        this.connections = MemberAccessByHost.of(call, RestorePreflightArguments::access);
+        this.connections = MemberAccessByHost.of(call);
         this.inventory = call.excludedHosts().get();
         this.survivors = new SurvivorSearch(host, discovery, connections, inventory.keySet());
         this.sources = new RestoreSource.Finder(call, snapshots, survivors);

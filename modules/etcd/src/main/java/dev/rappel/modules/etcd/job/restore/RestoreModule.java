@@ -126,11 +126,7 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
         List<ExcludedMemberProbe> probes =
                 ExcludedMemberProbe.all(excluded, List.of(host), args.access(), included, QuorumProbe.RECHECK_TIMEOUT);
         return new ExcludedHostCheck(
-                        discovery,
-                        member,
-                        MemberAccessByHost.of(call, RestoreArguments::access),
-                        included,
-                        QuorumProbe.RECHECK_TIMEOUT)
+                        discovery, member, MemberAccessByHost.of(call), included, QuorumProbe.RECHECK_TIMEOUT)
                 .refine(probes, host, call.excludedHosts().get()).stream()
                         .filter(probe -> probe.finding() == ExcludedMemberProbe.Finding.SERVES)
                         // It takes the data of all hosts to judge an inventory host whose cluster is unknown.

@@ -10,6 +10,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.CommaSeparated;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.member.start.Waivers;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public record RestorePreflightArguments(
 
         @FlattenedRecord Waivers waivers,
         @FlattenedRecord MemberAccess access)
-        implements QueriesExcludedHosts, RestoresClusterData {
+        implements QueriesExcludedHosts, RestoresClusterData, EtcdArguments {
     static final String BUMP_VARIABLE = "etcd_restore_bump_revision";
 
     /** Leaves room below the largest revision, a signed 64-bit number. */

@@ -19,8 +19,9 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class RestoredAlarmsModule implements ResultlessModule<RestoredAlar
             @Doc("How long to wait for the restored cluster.") @DefaultValue("60s") @ExampleValue("5m")
             Duration timeout,
 
-            @FlattenedRecord MemberAccess access) {}
+            @FlattenedRecord MemberAccess access)
+            implements EtcdArguments {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.restored_alarms", Arguments.class, """
             Disarms the alarms that came with a snapshot, which name members that no longer exist, and commits a write. \
@@ -77,7 +79,7 @@ public final class RestoredAlarmsModule implements ResultlessModule<RestoredAlar
                 "the restored cluster",
                 "the restored cluster does not accept writes",
                 () -> {
-                    try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
+                    try (EtcdClient rpc = new Etcd(host, call.args().access()).client()) {
                         disarm(rpc);
                         return List.of();
                     } catch (Failure notYet) {

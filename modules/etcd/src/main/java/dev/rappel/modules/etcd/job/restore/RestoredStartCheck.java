@@ -10,7 +10,7 @@ import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.job.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.member.discovery.DirectoryProblem;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -83,7 +83,7 @@ final class RestoredStartCheck {
         Waivers waivers = call.on(host.name()).waivers();
         StartFindings findings = StartChecks.ofNewData(
                         host, restored.dataDir(), restored.walDir(), MountSettings.of(call))
-                .and(StartChecks.run(host, start, MemberAccessByHost.of(call, RestorePreflightArguments::access)));
+                .and(StartChecks.run(Etcd.of(host, call), start));
 
         Optional<PeerHandshake> peerTls = TlsFiles.load(host, start)
                 .serving()

@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.access.database.BackendSummary;
 import dev.rappel.modules.etcd.access.database.BoltTree;
 import dev.rappel.modules.etcd.access.database.HostFileStream;
 import dev.rappel.modules.etcd.access.database.WalTail;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.job.snapshot.SalvagedSnapshot;
@@ -62,7 +63,7 @@ public record SalvageModule(MemberDiscovery discovery)
             Duration timeout,
 
             @FlattenedRecord MemberAccess access)
-            implements QueriesExcludedHosts {}
+            implements QueriesExcludedHosts, EtcdArguments {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.salvage", Arguments.class, """
             Saves a member's data as a snapshot that only the current user can read. The member needs no quorum, \
@@ -114,7 +115,7 @@ public record SalvageModule(MemberDiscovery discovery)
         SurvivorSearch search = new SurvivorSearch(
                 host,
                 discovery,
-                MemberAccessByHost.of(call, Arguments::access),
+                MemberAccessByHost.of(call),
                 call.excludedHosts().get().keySet());
         HostAccess source = search.open(args.from());
         MemberToRestore member = search.memberOn(source);

@@ -15,8 +15,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,8 @@ public final class ServingModule implements ReadOnlyModule<ServingModule.Argumen
             @ExampleValue("true")
             boolean write,
 
-            @FlattenedRecord MemberAccess access) {}
+            @FlattenedRecord MemberAccess access)
+            implements EtcdArguments {}
 
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.serving", Arguments.class, """
             Waits until the member answers a linearizable read, or rejects it for missing or wrong credentials, \
@@ -82,7 +84,7 @@ public final class ServingModule implements ReadOnlyModule<ServingModule.Argumen
                             : List.of(new ClusterProblem(host.name(), probe.detail(), "see etcd-health.yml"));
                 });
         if (call.args().write()) {
-            try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
+            try (EtcdClient rpc = new Etcd(host, call.args().access()).client()) {
                 rpc.leases().nudge();
             }
         }

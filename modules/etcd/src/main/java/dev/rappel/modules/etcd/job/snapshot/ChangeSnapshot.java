@@ -10,8 +10,8 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -61,9 +61,8 @@ public record ChangeSnapshot(
      *
      * @param members the hosts of one cluster
      */
-    public String save(HostAccess host, List<HostAccess> members, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        HostAccess inCluster = new ForwardingHost(host) {
+    public String save(Etcd etcd, List<HostAccess> members) throws Failure, InterruptedException {
+        HostAccess inCluster = new ForwardingHost(etcd.host()) {
             @Override
             public List<HostAccess> partitionHosts() {
                 return members;
@@ -74,9 +73,10 @@ public record ChangeSnapshot(
             public void reportOutcome(String what) {}
         };
         Map<String, SnapshotArguments> byHost = members.stream()
-                .collect(Collectors.toMap(HostAccess::name, member -> arguments(connections.of(member))));
+                .collect(Collectors.toMap(
+                        HostAccess::name, member -> arguments(etcd.connections().of(member))));
         ModuleCall<SnapshotArguments> call = new ModuleCall<>(
-                arguments(connections.of(host)),
+                arguments(etcd.access()),
                 Map.of(),
                 Map.of(),
                 Map.of(),

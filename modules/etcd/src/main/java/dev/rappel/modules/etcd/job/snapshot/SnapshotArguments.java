@@ -6,6 +6,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,7 +93,8 @@ public record SnapshotArguments(
         @ExampleValue("30m")
         Duration hashTimeout,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     public SnapshotArguments {
         if (keep < 0 || keepHourly < 0 || keepDaily < 0 || keepWeekly < 0) {
             throw new IllegalArgumentException(

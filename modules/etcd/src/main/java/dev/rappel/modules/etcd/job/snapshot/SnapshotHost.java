@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import java.nio.charset.StandardCharsets;
@@ -28,16 +29,15 @@ record SnapshotHost(String name, String unit, MachineIdentity machine) {
      * @param source the host that must be among them
      * @throws Failure of kind REFUSED if they belong to several clusters with the same ID
      */
-    static List<SnapshotHost> of(HostAccess host, MemberAccessByHost connections, ClusterState cluster, String source)
-            throws Failure, InterruptedException {
-        List<HostAccess> members = host.partitionHosts().stream()
+    static List<SnapshotHost> of(Etcd etcd, ClusterState cluster, String source) throws Failure, InterruptedException {
+        List<HostAccess> members = etcd.host().partitionHosts().stream()
                 .filter(member -> cluster.on(member.name()).isPresent())
                 .toList();
         List<SnapshotHost> hosts =
-                Parallel.all(members, member -> query(member, connections.of(member), source)).stream()
+                Parallel.all(members, member -> query(member, etcd.connections().of(member), source)).stream()
                         .flatMap(Optional::stream)
                         .toList();
-        if (!haveOneRemoteEndpoint(members, connections)) {
+        if (!haveOneRemoteEndpoint(members, etcd.connections())) {
             requireOneCluster(cluster, hosts);
         }
         return hosts;

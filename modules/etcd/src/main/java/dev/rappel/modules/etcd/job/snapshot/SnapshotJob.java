@@ -11,10 +11,9 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.RpcReason;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.SnapshotDownload;
 import dev.rappel.modules.etcd.cluster.consistency.ComparisonRequest;
@@ -87,7 +86,7 @@ final class SnapshotJob {
         this.host = host;
         this.args = call.args();
         this.variables = call.variables();
-        this.connections = MemberAccessByHost.of(call, SnapshotArguments::access);
+        this.connections = MemberAccessByHost.of(call);
         this.directory = args.directory();
         this.name = args.job().isEmpty() ? call.playbook() : args.job();
         this.retention = args.retention();
@@ -131,7 +130,7 @@ final class SnapshotJob {
     }
 
     SnapshotResult run(SharedSnapshots shared, TestRestore testRestore) throws Failure, InterruptedException {
-        ClusterState cluster = SplitCheck.requireUnsplit(host, connections);
+        ClusterState cluster = SplitCheck.requireUnsplit(new Etcd(host, connections));
         Source source = source(cluster);
         // Clusters with one ID take turns, but only the hosts of one of them share a snapshot.
         Object request = List.of(
@@ -146,7 +145,7 @@ final class SnapshotJob {
                 args.testRestore());
         SnapshotResult result = shared.take(source.clusterId(), request, starting -> {
             if (args.compare()) {
-                new DataComparator(host, connections)
+                new DataComparator(new Etcd(host, connections))
                         .compareOncePerRun(new ComparisonRequest(
                                 ComparisonPurpose.BEFORE_CHANGE,
                                 new HashSettings(args.hashTimeout(), variables.read(ImpactSettings.class))))
@@ -163,7 +162,7 @@ final class SnapshotJob {
     /** Whether the job has a snapshot of this cluster with the revision, as after a later run has pruned this run's. */
     boolean hasSnapshotSince(long revision) throws InterruptedException {
         try {
-            return local(source(ClusterQuery.at(host, connections))).own().stream()
+            return local(source(new Etcd(host, connections).survey())).own().stream()
                     .anyMatch(other -> other.job().equals(name) && other.revision() >= revision);
         } catch (IOException | Failure unknown) {
             return false;
@@ -172,14 +171,17 @@ final class SnapshotJob {
 
     private Source source(ClusterState cluster) throws Failure, InterruptedException {
         MemberReport.Answered member = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
-        return new Source(member, SnapshotHost.of(host, connections, cluster, member.host()));
+        return new Source(member, SnapshotHost.of(new Etcd(host, connections), cluster, member.host()));
     }
 
     /** Starts again, on the next member, if a stream gives way to a defragmentation or loses its link. */
     private SnapshotResult takeFromAnyMember(ClusterState cluster, Source first, TestRestore testRestore)
             throws Failure, InterruptedException {
         List<MemberReport.Answered> members = SnapshotSource.inOrder(
-                cluster, host.name(), args.preferFollower(), new DataComparator(host, connections).confirmed(cluster));
+                cluster,
+                host.name(),
+                args.preferFollower(),
+                new DataComparator(new Etcd(host, connections)).confirmed(cluster));
         // A scheduled defragmentation visits the members in turn, and may meet the snapshot on each.
         int attempts = members.size() + 1;
         for (int attempt = 0; ; attempt++) {
@@ -301,12 +303,14 @@ final class SnapshotJob {
         String cluster = source.clusterId();
         // Another cluster with this ID may upload the same revision in the same second, from another directory.
         Optional<String> tag = remote.map(_ -> source.host().tag());
-        try (EtcdClient rpc = MemberConnector.open(member, connections);
+        try (EtcdClient rpc = new Etcd(member, connections).client();
                 SnapshotDownload stream = SnapshotDownload.open(
-                        member, connections, rpc, source.member.status().dbSize());
+                        new Etcd(member, connections),
+                        rpc,
+                        source.member.status().dbSize());
                 Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion);
-                Parallel.Pending<SourceNotices> notices = Parallel.start(
-                        () -> SourceNotices.of(member, connections, source.member.status(), rpc.endpoint()))) {
+                Parallel.Pending<SourceNotices> notices = Parallel.start(() ->
+                        SourceNotices.of(new Etcd(member, connections), source.member.status(), rpc.endpoint()))) {
             // The snapshot contains every write that completed before this read.
             long revision = stream.rpc().linearizableRead(EtcdClient.CALL_TIMEOUT);
             MemberStatus status = stream.rpc().status();

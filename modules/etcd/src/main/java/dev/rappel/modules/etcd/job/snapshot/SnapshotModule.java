@@ -14,7 +14,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
 import dev.rappel.modules.etcd.cluster.impact.NoticeableStep;
 import java.nio.file.Files;
@@ -91,8 +91,7 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
 
     private static State inspect(HostAccess host, ModuleCall<SnapshotArguments> call) throws InterruptedException {
         try {
-            ClusterState cluster =
-                    SplitCheck.requireUnsplit(host, MemberAccessByHost.of(call, SnapshotArguments::access));
+            ClusterState cluster = SplitCheck.requireUnsplit(Etcd.of(host, call));
             long size = cluster.answered().stream()
                     .mapToLong(member -> member.status().dbSize())
                     .max()

@@ -8,8 +8,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.format.config.EtcdOptions;
 import dev.rappel.modules.etcd.format.tls.ExpiringCertificate;
@@ -28,25 +28,22 @@ record SourceNotices(boolean hasV2Keys, Notices notices) {
     private static final NoteKind EXPIRED_AUTO_TLS = new NoteKind("etcd-backup-expired-auto-tls");
 
     /** Queries the host only if its version can have v2 keys, or a certificate has expired. */
-    static SourceNotices of(HostAccess host, MemberAccessByHost connections, MemberStatus status, Endpoint endpoint)
-            throws Failure, InterruptedException {
+    static SourceNotices of(Etcd etcd, MemberStatus status, Endpoint endpoint) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         List<Notice> notices = new ArrayList<>();
         boolean hasV2Keys = false;
         try {
             hasV2Keys = MinorVersion.parse(status.version())
                             .filter(EtcdVersions.V2_STORE::includes)
                             .isPresent()
-                    && V2KeysCheck.isIn(
-                            host,
-                            MemberConnector.dataDir(host, connections),
-                            MemberConnector.walDir(host, connections));
+                    && V2KeysCheck.isIn(host, MemberConnector.dataDir(etcd), MemberConnector.walDir(etcd));
         } catch (Failure unknown) {
             notices.add(
                     V2_KEYS_UNKNOWN.of("cannot check for v2 keys, which no snapshot holds: " + unknown.getMessage()));
         }
         if (hasV2Keys) {
-            boolean isServed = EtcdOptions.isOn(
-                    MemberConnector.runningOptions(host, connections).getOrDefault("enable-v2", ""));
+            boolean isServed =
+                    EtcdOptions.isOn(MemberConnector.runningOptions(etcd).getOrDefault("enable-v2", ""));
             notices.add(
                     isServed
                             ? BackupHazards.OMITS_V2_KEYS.of(
@@ -58,8 +55,9 @@ record SourceNotices(boolean hasV2Keys, Notices notices) {
         if (endpoint.tls().stream()
                 .flatMap(tls -> tls.trusted().stream())
                 .anyMatch(certificate -> certificate.getNotAfter().toInstant().isBefore(now))) {
-            MemberAccess access = connections.of(host);
-            Optional<String> unit = MemberConnector.controls(host, access).unit();
+            MemberAccess access = etcd.access();
+            Optional<String> unit =
+                    MemberConnector.controls(new Etcd(host, access)).unit();
             CertificateExpiryCheck.Certificates certificates = CertificateExpiryCheck.read(host, access);
             certificates.earliest().stream()
                     .filter(ExpiringCertificate::hasExpired)

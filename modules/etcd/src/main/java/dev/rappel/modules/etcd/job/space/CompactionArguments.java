@@ -5,6 +5,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 
@@ -21,7 +22,8 @@ public record CompactionArguments(
         @ExampleValue("30m")
         Duration timeout,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     public CompactionArguments {
         if (keep < 0) {
             throw new IllegalArgumentException("`keep` must not be negative");

@@ -15,8 +15,7 @@ import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.TimeLimitHelp;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import java.util.List;
 import java.util.Set;
 
@@ -54,14 +53,10 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
         return revision - args.keep();
     }
 
-    private static MemberAccessByHost connections(ModuleCall<CompactionArguments> call) {
-        return MemberAccessByHost.of(call, CompactionArguments::access);
-    }
-
     @Override
     public ObservationMethod<State> observe(ModuleCall<CompactionArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+            try (EtcdClient rpc = Etcd.of(host, call).voter()) {
                 long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
                 long oldest = oldest(revision, call.args());
                 return new State(revision, oldest <= 1 || rpc.isCompacted(oldest - 1));
@@ -89,7 +84,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<CompactionArguments> call, Act act)
             throws Failure, InterruptedException {
-        try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+        try (EtcdClient rpc = Etcd.of(host, call).voter()) {
             long before = rpc.status().dbInUse();
             long oldest = oldest(rpc.linearizableRead(EtcdClient.CALL_TIMEOUT), call.args());
             try {

@@ -28,7 +28,9 @@ import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.TimeLimitHelp;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.change.leadership.LeadershipTransfer;
@@ -105,15 +107,11 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<DefragArguments> call) {
-        return MemberAccessByHost.of(call, DefragArguments::access);
-    }
-
     @Override
     public ObservationMethod<State> observe(ModuleCall<DefragArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            MemberAccessByHost connections = connections(call);
-            try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            MemberAccessByHost connections = MemberAccessByHost.of(call);
+            try (EtcdClient rpc = new Etcd(host, connections).client()) {
                 MemberStatus status = rpc.status();
                 long unused = Math.max(0, status.dbSize() - status.dbInUse());
                 // A learner rejects both alarm and defragment requests.
@@ -122,7 +120,7 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                                 || unused >= call.args().gain().bytes()
                                 || (call.args().onAlarm()
                                         && rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace))
-                                || DatabaseUsage.query(host, connections)
+                                || DatabaseUsage.query(new Etcd(host, connections))
                                         .filter(DatabaseUsage::isFragmented)
                                         .isPresent());
                 return new State(
@@ -130,18 +128,18 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                         unused,
                         status.learner(),
                         due,
-                        due ? free(host, connections) : OptionalLong.empty(),
+                        due ? free(new Etcd(host, connections)) : OptionalLong.empty(),
                         VersionNumber.parse(status.version()),
                         call.variables().read(PatchRules.AnyPatch.class).anyPatch());
             }
         });
     }
 
-    private static OptionalLong free(HostAccess host, MemberAccessByHost connections) throws InterruptedException {
+    private static OptionalLong free(Etcd etcd) throws InterruptedException {
         try {
-            String dataDir = MemberConnector.dataDir(host, connections);
+            String dataDir = MemberConnector.dataDir(etcd);
             String output = SafetyQuery.of("the free disk space", FREE_SPACE_SCRIPT, dataDir)
-                    .output(host)
+                    .output(etcd.host())
                     .strip();
             return output.matches("[0-9]+") ? OptionalLong.of(Long.parseLong(output) * KIB) : OptionalLong.empty();
         } catch (Failure unknown) {
@@ -210,22 +208,23 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<DefragArguments> call, Act act)
             throws Failure, InterruptedException {
-        return RestartGuard.forInterruption().evaluate(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
+        return RestartGuard.forInterruption()
+                .evaluate(host, () -> Etcd.of(host, call).survey(Scope.BEYOND_PLAY, Wait.BRIEF));
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<DefragArguments> call, Act act)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = connections(call);
+        Etcd etcd = Etcd.of(host, call);
         if (LeadershipTransfer.is(act)) {
-            var _ = new LeadershipTransfer(connections, Optional.empty(), ImpactSettings.of(call)).from(host);
+            var _ = new LeadershipTransfer(etcd.connections(), Optional.empty(), ImpactSettings.of(call)).from(host);
             return ModuleCall.nothing();
         }
-        String dataDir = MemberConnector.dataDir(host, connections);
+        String dataDir = MemberConnector.dataDir(etcd);
         Step sync = ScriptFactory.step(SYNC, SYNC_TIMEOUT, dataDir);
         // Flushing dirty pages first shortens the time that the member is unavailable.
         StepRunner.run(host, "the database was not defragmented", List.of(sync));
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        try (EtcdClient rpc = etcd.client()) {
             long before = rpc.status().dbSize();
             try {
                 rpc.defragment(call.args().timeout());

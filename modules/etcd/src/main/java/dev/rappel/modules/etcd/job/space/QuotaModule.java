@@ -7,7 +7,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import java.util.Comparator;
 import java.util.List;
@@ -43,10 +43,9 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, List<Da
 
     @Override
     public ObservationMethod<List<DatabaseUsage>> observe(ModuleCall<QuotaArguments> call) {
-        return new ObservationMethod.Direct<>(host ->
-                DatabaseUsage.ofCluster(host, MemberAccessByHost.of(call, QuotaArguments::access)).stream()
-                        .filter(DatabaseUsage::isNearQuota)
-                        .toList());
+        return new ObservationMethod.Direct<>(host -> DatabaseUsage.ofCluster(Etcd.of(host, call)).stream()
+                .filter(DatabaseUsage::isNearQuota)
+                .toList());
     }
 
     @Override

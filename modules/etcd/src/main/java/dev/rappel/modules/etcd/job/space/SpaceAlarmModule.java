@@ -14,8 +14,7 @@ import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.EtcdError;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.metrics.DatabaseUsage;
 import java.util.List;
 import java.util.Set;
@@ -51,18 +50,14 @@ public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArgume
         return SPEC;
     }
 
-    private static MemberAccessByHost connections(ModuleCall<SpaceAlarmArguments> call) {
-        return MemberAccessByHost.of(call, SpaceAlarmArguments::access);
-    }
-
     @Override
     public ObservationMethod<State> observe(ModuleCall<SpaceAlarmArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+            try (EtcdClient rpc = Etcd.of(host, call).voter()) {
                 return new State(
                         rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace),
                         host.isPlanning()
-                                && DatabaseUsage.ofCluster(host, connections(call)).stream()
+                                && DatabaseUsage.ofCluster(Etcd.of(host, call)).stream()
                                         .anyMatch(usage -> usage.isFull() || usage.isFragmented()),
                         false);
             }
@@ -90,9 +85,9 @@ public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArgume
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SpaceAlarmArguments> call, Act act)
             throws Failure, InterruptedException {
-        try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+        try (EtcdClient rpc = Etcd.of(host, call).voter()) {
             // Each member applies writes on its own, so its alarm may come after the check below.
-            List<DatabaseUsage> full = DatabaseUsage.ofCluster(host, connections(call)).stream()
+            List<DatabaseUsage> full = DatabaseUsage.ofCluster(Etcd.of(host, call)).stream()
                     .filter(usage -> usage.status().learner()
                             ? usage.isFull()
                             : usage.status().dbSize() >= usage.quota())

@@ -5,6 +5,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,8 @@ public record MeasureArguments(
         @ExampleValue("5000")
         long election,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     public MeasureArguments {
         if (heartbeat < 0 || election < 0 || (election > 0 && heartbeat == 0)) {
             throw new IllegalArgumentException(

@@ -16,9 +16,8 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.format.config.MemberConfig;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberDiscovery;
@@ -103,14 +102,14 @@ public record MeasureModule(MemberDiscovery discovery)
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<MeasureArguments> call) {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, MeasureArguments::access);
+        MemberAccessByHost connections = MemberAccessByHost.of(call);
         return new ObservationMethod.Direct<>(host -> {
             List<HostAccess> all = host.partitionHosts();
-            List<MemberMetrics> counted = Parallel.all(all, h -> metrics(h, connections));
+            List<MemberMetrics> counted = Parallel.all(all, h -> metrics(new Etcd(h, connections)));
             if (!call.args().time().isZero()) {
                 host.reportProgress("measuring for " + call.args().time().toSeconds() + " s");
                 host.pause(call.args().time());
-                List<MemberMetrics> later = new ArrayList<>(Parallel.all(all, h -> metrics(h, connections)));
+                List<MemberMetrics> later = new ArrayList<>(Parallel.all(all, h -> metrics(new Etcd(h, connections))));
                 for (int i = 0; i < all.size(); i++) {
                     later.set(i, later.get(i).since(counted.get(i)));
                 }
@@ -119,8 +118,8 @@ public record MeasureModule(MemberDiscovery discovery)
             // Fast responses prove that the network is fast; slow ones may be due to a busy member.
             boolean known =
                     counted.stream().allMatch(m -> m.knowsRoundTrips() && m.roundTrip() <= BottleneckText.SLOW_NETWORK);
-            List<Double> pings = known ? List.of() : Parallel.all(all, h -> ping(h, connections));
-            List<ElectionTimers> timers = Parallel.all(all, h -> timers(h, connections));
+            List<Double> pings = known ? List.of() : Parallel.all(all, h -> ping(new Etcd(h, connections)));
+            List<ElectionTimers> timers = Parallel.all(all, h -> timers(new Etcd(h, connections)));
             List<Measured> members = new ArrayList<>();
             for (int i = 0; i < all.size(); i++) {
                 members.add(new Measured(
@@ -137,9 +136,9 @@ public record MeasureModule(MemberDiscovery discovery)
      * Pings all members and returns the longest round-trip time. The host also pings itself, which does not affect
      * the maximum.
      */
-    private static double ping(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
+    private static double ping(Etcd etcd) throws Failure, InterruptedException {
         List<String> peers = new ArrayList<>();
-        try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
+        try (EtcdClient rpc = etcd.voter()) {
             for (ListedMember member : rpc.members()) {
                 Endpoint.Url url = Endpoint.Url.parse(member.peerUrls().getFirst());
                 peers.addAll(List.of(url.host(), String.valueOf(url.port())));
@@ -147,7 +146,7 @@ public record MeasureModule(MemberDiscovery discovery)
         }
         // Fails below unless at least one peer was measured.
         String times = BestEffortQuery.output(
-                host,
+                etcd.host(),
                 ScriptFactory.reading(
                         ScriptFactory.text(MeasureModule.class, "ping.sh"), peers.toArray(String[]::new)));
         if (times.strip().equals("missing")) {
@@ -163,17 +162,15 @@ public record MeasureModule(MemberDiscovery discovery)
                         .help("try again once the members have run for a few minutes"));
     }
 
-    private static MemberMetrics metrics(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+    private static MemberMetrics metrics(Etcd etcd) throws Failure, InterruptedException {
+        try (EtcdClient rpc = etcd.client()) {
             return MemberMetrics.parse(rpc.metrics(), System.currentTimeMillis() / 1000.0);
         }
     }
 
-    private ElectionTimers timers(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        String unit = connections.of(host).unit();
-        Member member = discovery.on(host, unit);
+    private ElectionTimers timers(Etcd etcd) throws Failure, InterruptedException {
+        String unit = etcd.access().unit();
+        Member member = discovery.on(etcd.host(), unit);
         Optional<MemberConfig> config = member.installedMinor().map(member::config);
         return new ElectionTimers(
                 number(config, "heartbeat-interval", ElectionTimers.DEFAULTS.heartbeat()),

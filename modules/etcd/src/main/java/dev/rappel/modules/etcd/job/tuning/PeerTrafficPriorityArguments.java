@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 
 /** Arguments of {@code etcd.traffic}. */
@@ -13,7 +14,8 @@ public record PeerTrafficPriorityArguments(
         @DefaultValue("present")
         State state,
 
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     /** Whether peer traffic is prioritized. */
     public enum State {
         PRESENT,

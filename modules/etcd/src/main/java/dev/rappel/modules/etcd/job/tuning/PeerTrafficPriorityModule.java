@@ -17,7 +17,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.change.options.KeepsStartConditions;
 import dev.rappel.modules.etcd.job.tuning.PeerTrafficPriorityArguments.State;
@@ -58,8 +58,8 @@ public final class PeerTrafficPriorityModule
             List<String> names = new ArrayList<>();
             SortedSet<Integer> peers = new TreeSet<>();
             SortedSet<Integer> clients = new TreeSet<>();
-            MemberAccessByHost connections = MemberAccessByHost.of(call, PeerTrafficPriorityArguments::access);
-            try (EtcdClient rpc = ClusterQuery.voter(host, connections)) {
+            MemberAccessByHost connections = MemberAccessByHost.of(call);
+            try (EtcdClient rpc = new Etcd(host, connections).voter()) {
                 for (ListedMember member : rpc.members()) {
                     for (String url : member.peerUrls()) {
                         Endpoint.Url peer = Endpoint.Url.parse(url);

@@ -10,9 +10,9 @@ import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.HostRoute;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.cluster.clients.ClientCheck;
 import dev.rappel.modules.etcd.cluster.clients.ClientFinder;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
@@ -178,7 +178,7 @@ record AddressCheck(
         if (cluster.healthyVoters().isEmpty()) {
             return true;
         }
-        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(via), connections)) {
+        try (EtcdClient rpc = new Etcd(cluster.voterHost(via), connections).client()) {
             return rpc.authStatus() != AuthStatus.OFF;
         }
     }

@@ -23,9 +23,10 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ElectionWait;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.Majority;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
@@ -59,7 +60,8 @@ public record AddressPlanModule(MemberDiscovery discovery)
 
             @FlattenedRecord AddressSettings addresses,
             @FlattenedRecord ClientSettings clients,
-            @FlattenedRecord MemberAccess access) {}
+            @FlattenedRecord MemberAccess access)
+            implements EtcdArguments {}
 
     /**
      * @param peerUrls what the member list must have; empty if it already does
@@ -116,15 +118,14 @@ public record AddressPlanModule(MemberDiscovery discovery)
 
     private Map<String, State> survey(HostAccess host, ModuleCall<Arguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, Arguments::access);
-        ClusterState cluster = ElectionWait.settled(host, () -> SplitCheck.requireUnsplit(host, connections));
-        List<MemberUrls> members = MemberUrls.ofPlay(host, cluster, connections, discovery, LimitedJob.CHANGE_ADDRESS);
+        Etcd etcd = Etcd.of(host, call);
+        ClusterState cluster = ElectionWait.settled(host, () -> SplitCheck.requireUnsplit(etcd));
+        List<MemberUrls> members = MemberUrls.ofPlay(etcd, cluster, discovery, LimitedJob.CHANGE_ADDRESS);
         if (cluster.listed().isEmpty()) {
             requireRestore(
                     cluster,
                     members,
-                    QuorumEvidence.of(
-                            host, discovery, connections, call.excludedHosts().get()),
+                    QuorumEvidence.of(etcd, discovery, call.excludedHosts().get()),
                     call);
         } else if (call.args().beforeRestore()) {
             throw Failure.of(Failure.Kind.REFUSED, "the cluster has a quorum, so it needs no restore")
@@ -133,9 +134,9 @@ public record AddressPlanModule(MemberDiscovery discovery)
         List<AddressMove> moves = Parallel.all(
                 members, member -> AddressMove.of(member, call.on(member.name()).addresses()));
         UrlFindings findings =
-                new AddressCheck(cluster, moves, connections, call.args().clients()).findings();
+                new AddressCheck(cluster, moves, etcd.connections(), call.args().clients()).findings();
         List<ClusterProblem> problems = new ArrayList<>(findings.problems());
-        IsolatedMembers isolated = IsolatedMembers.of(host, connections, cluster);
+        IsolatedMembers isolated = IsolatedMembers.of(etcd, cluster);
         for (AddressMove move : moves) {
             isolated.unrepaired(move.member(), move.urlsAfter(MemberUrls.LISTEN_PEERS), move.peerUrls())
                     .ifPresent(problems::add);

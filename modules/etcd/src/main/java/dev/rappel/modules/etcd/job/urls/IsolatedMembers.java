@@ -1,13 +1,12 @@
 package dev.rappel.modules.etcd.job.urls;
 
 import dev.rappel.engine.module.DeclaredOutput;
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.peer.PeerConnections;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +22,8 @@ record IsolatedMembers(Set<String> hosts) {
             "after_repair",
             "Whether it must wait for the restart of a member that its peers cannot dial. For `etcd.start`, and the strategy's `last`.");
 
-    static IsolatedMembers of(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
-            throws Failure, InterruptedException {
-        return new IsolatedMembers(PeerConnections.isolatedVoters(host, connections, cluster).stream()
+    static IsolatedMembers of(Etcd etcd, ClusterState cluster) throws Failure, InterruptedException {
+        return new IsolatedMembers(PeerConnections.isolatedVoters(etcd, cluster).stream()
                 .map(ClusterProblem::who)
                 .collect(Collectors.toSet()));
     }

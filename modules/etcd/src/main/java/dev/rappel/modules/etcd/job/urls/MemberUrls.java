@@ -11,9 +11,9 @@ import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.HostRoute;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.tls.HostTls;
 import dev.rappel.modules.etcd.cluster.clients.MemberListeners;
 import dev.rappel.modules.etcd.format.config.ConfigSetting;
@@ -63,15 +63,10 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
      *
      * @throws Failure of kind REFUSED unless those are exactly the members of one cluster, or that has no quorum
      */
-    static List<MemberUrls> ofPlay(
-            HostAccess host,
-            ClusterState cluster,
-            MemberAccessByHost connections,
-            MemberDiscovery discovery,
-            LimitedJob job)
+    static List<MemberUrls> ofPlay(Etcd etcd, ClusterState cluster, MemberDiscovery discovery, LimitedJob job)
             throws Failure, InterruptedException {
-        List<MemberUrls> members = Parallel.all(host.partitionHosts(), each -> {
-            Member member = discovery.on(each, connections.of(each).unit());
+        List<MemberUrls> members = Parallel.all(etcd.host().partitionHosts(), each -> {
+            Member member = discovery.on(each, etcd.connections().of(each).unit());
             job.requireSupported(member);
             Optional<HostProblem> problem = member.supervisor().refusal(member);
             if (problem.isPresent()) {

@@ -9,8 +9,8 @@ import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.cluster.clients.ClientCheck;
 import dev.rappel.modules.etcd.cluster.clients.ClientFinder;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
@@ -196,7 +196,7 @@ record TlsCheck(
     }
 
     private boolean hasAuthentication(MemberUrls member) throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(member.host()), connections)) {
+        try (EtcdClient rpc = new Etcd(cluster.voterHost(member.host()), connections).client()) {
             return rpc.authStatus() == AuthStatus.ON;
         }
     }

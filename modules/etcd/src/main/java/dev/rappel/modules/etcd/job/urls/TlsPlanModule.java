@@ -23,8 +23,9 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.ElectionWait;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
 import dev.rappel.modules.etcd.cluster.diagnosis.SplitCheck;
 import dev.rappel.modules.etcd.member.discovery.LimitedJob;
@@ -67,7 +68,8 @@ public record TlsPlanModule(MemberDiscovery discovery)
 
             @FlattenedRecord ClientSettings clients,
 
-            @FlattenedRecord MemberAccess access) {}
+            @FlattenedRecord MemberAccess access)
+            implements EtcdArguments {}
 
     /**
      * @param offers whether the first roll has anything left to do on this host
@@ -141,14 +143,14 @@ public record TlsPlanModule(MemberDiscovery discovery)
 
     private Map<String, State> survey(HostAccess host, ModuleCall<Arguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, Arguments::access);
-        ClusterState cluster = ElectionWait.settled(host, () -> SplitCheck.requireUnsplit(host, connections));
-        List<MemberUrls> members = MemberUrls.ofPlay(host, cluster, connections, discovery, LimitedJob.ENABLE_TLS);
+        Etcd etcd = Etcd.of(host, call);
+        ClusterState cluster = ElectionWait.settled(host, () -> SplitCheck.requireUnsplit(etcd));
+        List<MemberUrls> members = MemberUrls.ofPlay(etcd, cluster, discovery, LimitedJob.ENABLE_TLS);
         boolean closes =
                 members.stream().allMatch(member -> call.on(member.name()).requireTls());
         List<ClusterProblem> problems =
                 new ArrayList<>(cluster.listed().isEmpty() ? ClusterHealthCheck.findings(cluster) : List.of());
-        IsolatedMembers isolated = IsolatedMembers.of(host, connections, cluster);
+        IsolatedMembers isolated = IsolatedMembers.of(etcd, cluster);
         for (MemberUrls member : members) {
             TlsCheck.ofSetup(member, closes).ifPresent(problems::add);
             isolated.unrepaired(
@@ -165,8 +167,9 @@ public record TlsPlanModule(MemberDiscovery discovery)
             steps.put(
                     member, TlsSteps.of(member, members, call.on(member.name()).certificates(), closes));
         }
-        UrlFindings findings =
-                new TlsCheck(cluster, steps, closes, connections, call.args().clients()).findings();
+        UrlFindings findings = new TlsCheck(
+                        cluster, steps, closes, etcd.connections(), call.args().clients())
+                .findings();
         refuse(findings.problems());
         String endpoints = closes ? "" : endpointsToMoveTo(members);
         Set<String> encrypting = steps.entrySet().stream()

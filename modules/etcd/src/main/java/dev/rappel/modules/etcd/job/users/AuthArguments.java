@@ -6,6 +6,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.access.rpc.EtcdCredentials;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.cluster.clients.ClientSettings;
 import java.time.Duration;
@@ -52,7 +53,8 @@ public record AuthArguments(
         Duration timeout,
 
         @FlattenedRecord ClientSettings clients,
-        @FlattenedRecord MemberAccess access) {
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {
     public AuthArguments {
         if (roles.orElse(Map.of()).containsKey("") || users.orElse(Map.of()).containsKey("")) {
             throw new IllegalArgumentException("the name of a user or a role is empty");

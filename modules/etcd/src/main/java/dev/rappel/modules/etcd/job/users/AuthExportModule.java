@@ -20,10 +20,9 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -49,7 +48,8 @@ public final class AuthExportModule
             @ExampleValue("1m")
             Duration timeout,
 
-            @FlattenedRecord MemberAccess access) {}
+            @FlattenedRecord MemberAccess access)
+            implements EtcdArguments {}
 
     /** How the file compares with the cluster. */
     public enum State {
@@ -89,12 +89,12 @@ public final class AuthExportModule
     }
 
     private static String variables(HostAccess host, ModuleCall<Arguments> call) throws Failure, InterruptedException {
-        MemberAccessByHost connections = MemberAccessByHost.of(call, Arguments::access);
-        HostAccess voter = ClusterQuery.at(host, connections).voterHost(host);
-        try (EtcdClient rpc = MemberConnector.open(voter, connections)) {
+        Etcd etcd = Etcd.of(host, call);
+        HostAccess voter = etcd.survey().voterHost(host);
+        try (EtcdClient rpc = etcd.on(voter).client()) {
             rpc.linearizableRead(call.args().timeout());
             return AuthVariables.of(
-                    CommittedAuth.await(voter, rpc, connections, call.args().timeout()));
+                    CommittedAuth.await(etcd.on(voter), rpc, call.args().timeout()));
         }
     }
 

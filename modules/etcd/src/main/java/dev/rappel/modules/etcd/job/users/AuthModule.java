@@ -18,10 +18,8 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
 import dev.rappel.modules.etcd.cluster.clients.ClientCheck;
 import dev.rappel.modules.etcd.cluster.clients.ClientFinder;
@@ -72,7 +70,7 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
 
     private State inspect(HostAccess host, ModuleCall<AuthArguments> call) throws Failure, InterruptedException {
         AuthArguments args = call.args();
-        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        ClusterState cluster = Etcd.of(host, call).survey();
         if (cluster.answered().isEmpty()
                 && cluster.unresponsive().stream().allMatch(member -> member.reason() == MemberReason.LOGIN_NEEDED)) {
             throw Failure.of(Failure.Kind.REFUSED, "etcd rejects Rappel's login")
@@ -171,14 +169,14 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
 
     private static MemberAuth member(HostAccess host, ModuleCall<AuthArguments> call)
             throws Failure, InterruptedException {
-        MemberAccessByHost connections = connections(call);
+        Etcd etcd = Etcd.of(host, call);
         List<DependentClient> clients = new ArrayList<>();
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            clients.add(DependentClient.rappel(connections.of(host), rpc.endpoint()));
+        try (EtcdClient rpc = etcd.client()) {
+            clients.add(DependentClient.rappel(etcd.access(), rpc.endpoint()));
             clients.addAll(clientsOn(host, call.args()));
             return new MemberAuth(
-                    CommittedAuth.await(host, rpc, connections, call.args().timeout()),
-                    MemberService.running(host, connections, rpc.status().version()),
+                    CommittedAuth.await(etcd, rpc, call.args().timeout()),
+                    MemberService.running(etcd, rpc.status().version()),
                     clients);
         }
     }
@@ -205,14 +203,10 @@ public final class AuthModule implements Module<AuthArguments, AuthModule.State>
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<AuthArguments> call, Act act)
             throws Failure, InterruptedException {
-        try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+        try (EtcdClient rpc = Etcd.of(host, call).voter()) {
             AuthStep.of(act).send(rpc.auth(), call.args());
         }
         return ModuleCall.nothing();
-    }
-
-    private static MemberAccessByHost connections(ModuleCall<AuthArguments> call) {
-        return MemberAccessByHost.of(call, AuthArguments::access);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package dev.rappel.modules.etcd.job.users;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.member.metrics.MemberMetrics;
 import dev.rappel.modules.etcd.member.passwords.StoredAuth;
@@ -20,20 +19,25 @@ final class CommittedAuth {
 
     private CommittedAuth() {}
 
-    static StoredAuth await(HostAccess host, EtcdClient rpc, MemberAccessByHost connections, Duration timeout)
-            throws Failure, InterruptedException {
+    static StoredAuth await(Etcd etcd, EtcdClient rpc, Duration timeout) throws Failure, InterruptedException {
         long applied = MemberMetrics.parse(rpc.metrics(), 0).authRevision();
         AtomicReference<StoredAuth> stored = new AtomicReference<>();
-        Poller.until(host, timeout, COMMIT_INTERVAL, "the users to be written", "the users cannot be compared", () -> {
-            StoredAuth found = StoredAuth.on(host, connections);
-            stored.set(found);
-            return found.revision() >= applied
-                    ? List.of()
-                    : List.of(new ClusterProblem(
-                            host.name(),
-                            "its database lacks the latest change",
-                            "run again, or raise etcd_quorum_timeout"));
-        });
+        Poller.until(
+                etcd.host(),
+                timeout,
+                COMMIT_INTERVAL,
+                "the users to be written",
+                "the users cannot be compared",
+                () -> {
+                    StoredAuth found = StoredAuth.on(etcd);
+                    stored.set(found);
+                    return found.revision() >= applied
+                            ? List.of()
+                            : List.of(new ClusterProblem(
+                                    etcd.host().name(),
+                                    "its database lacks the latest change",
+                                    "run again, or raise etcd_quorum_timeout"));
+                });
         return Objects.requireNonNull(stored.get());
     }
 }

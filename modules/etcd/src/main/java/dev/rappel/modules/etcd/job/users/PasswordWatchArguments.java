@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.job.users;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.access.survey.EtcdArguments;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.member.passwords.KeptAuthentication;
 import java.util.Optional;
@@ -13,4 +14,5 @@ public record PasswordWatchArguments(
         Optional<Long> revision,
 
         @FlattenedRecord KeptAuthentication authentication,
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements EtcdArguments {}

@@ -61,7 +61,7 @@ public record PasswordWatchModule() implements Module<PasswordWatchArguments, Em
 
     private static EmptyPasswords inspect(HostAccess host, ModuleCall<PasswordWatchArguments> call)
             throws Failure, InterruptedException {
-        EmptyPasswords found = EmptyPasswords.find(host.partitionHosts(), connections(call));
+        EmptyPasswords found = EmptyPasswords.find(host.partitionHosts(), MemberAccessByHost.of(call));
         boolean matters = hasUsers(found)
                 || call.args().revision().isPresent()
                 || call.args().authentication().keepAuthentication();
@@ -139,10 +139,6 @@ public record PasswordWatchModule() implements Module<PasswordWatchArguments, Em
 
     private static LongStream revisions(EmptyPasswords found) {
         return found.stored().values().stream().mapToLong(StoredAuth::revision);
-    }
-
-    private static MemberAccessByHost connections(ModuleCall<PasswordWatchArguments> call) {
-        return MemberAccessByHost.of(call, PasswordWatchArguments::access);
     }
 
     @Override

@@ -14,8 +14,9 @@ import dev.rappel.modules.etcd.access.survey.ClusterHealthCheck;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.modules.etcd.access.survey.SnapshotDownload;
 import dev.rappel.modules.etcd.member.discovery.BinaryVersionCache;
@@ -61,7 +62,7 @@ public final class ClusterCapture {
      */
     public static ClusterCapture open(List<HostAccess> hosts, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        ClusterState state = ClusterQuery.of(hosts, connections);
+        ClusterState state = ClusterQuery.of(hosts, connections, Wait.FULL);
         boolean complete = state.isOneCluster()
                 && state.listed().size() == hosts.size()
                 && state.listed().stream()
@@ -87,8 +88,7 @@ public final class ClusterCapture {
                     .findFirst()
                     .orElseThrow();
             return new MemberInspection(
-                            host,
-                            connections,
+                            new Etcd(host, connections),
                             discovery.on(host, connections.of(host).unit()))
                     .inspect(listed, state.listed());
         });
@@ -123,7 +123,7 @@ public final class ClusterCapture {
 
     /** Queries the properties of a snapshot that is taken next. */
     public SnapshotOrigin origin() throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(snapshotHost(), connections)) {
+        try (EtcdClient rpc = new Etcd(snapshotHost(), connections).client()) {
             return new SnapshotOrigin(
                     rpc.clusterVersion(),
                     rpc.linearizableRead(EtcdClient.CALL_TIMEOUT),
@@ -138,9 +138,9 @@ public final class ClusterCapture {
     /** Streams a snapshot, including its trailing hash. */
     public void snapshot(OutputStream out, Duration timeout) throws Failure, InterruptedException, IOException {
         HostAccess source = snapshotHost();
-        try (EtcdClient rpc = MemberConnector.open(source, connections);
+        try (EtcdClient rpc = new Etcd(source, connections).client();
                 SnapshotDownload download = SnapshotDownload.open(
-                        source, connections, rpc, rpc.status().dbSize())) {
+                        new Etcd(source, connections), rpc, rpc.status().dbSize())) {
             download.copyTo(Channels.newChannel(out)::write, timeout);
         }
     }

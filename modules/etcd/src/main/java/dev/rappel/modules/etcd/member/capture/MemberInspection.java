@@ -1,12 +1,11 @@
 package dev.rappel.modules.etcd.member.capture;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.format.config.MemberConfig;
 import dev.rappel.modules.etcd.format.config.ReferencedFiles;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -28,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Inspects the member on one host. */
-record MemberInspection(HostAccess host, MemberAccessByHost connections, Member member) {
+record MemberInspection(Etcd etcd, Member member) {
     private static final String RUNTIME =
             SafetyQuery.withFunctions(ScriptFactory.text(MemberInspection.class, "runtime.sh"));
     private static final String PATHS = ScriptFactory.text(MemberInspection.class, "paths.sh");
@@ -79,7 +78,7 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Member 
             notes.addAll(TrustDifferences.of(keyMaterial, paths));
         }
         return new InspectedMember(
-                host.name(),
+                etcd.host().name(),
                 listed,
                 member,
                 config,
@@ -102,7 +101,10 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Member 
             if (paths.find(path)
                     .filter(file -> file.kind() == HostEntry.Kind.TEXT || file.kind() == HostEntry.Kind.OPAQUE)
                     .isPresent()) {
-                host.read(path, MAX_CRL_BYTES).flatMap(RevocationList::parse).ifPresent(list -> lists.put(path, list));
+                etcd.host()
+                        .read(path, MAX_CRL_BYTES)
+                        .flatMap(RevocationList::parse)
+                        .ifPresent(list -> lists.put(path, list));
             }
         }
         return lists;
@@ -110,8 +112,7 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Member 
 
     /** Reports what would block a restart. A copy lacks some of it, such as a key that does not match. */
     private List<String> tlsProblems() throws Failure, InterruptedException {
-        return StartChecks.run(
-                        host, MemberStart.of(Occasion.HEALTH, member).with(MemberStart.Trait.STRICT), connections)
+        return StartChecks.run(etcd, MemberStart.of(Occasion.HEALTH, member).with(MemberStart.Trait.STRICT))
                 .tlsProblems()
                 .stream()
                 .map(problem -> "in production, " + problem.what().lines().collect(Collectors.joining(": ")))
@@ -191,7 +192,7 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Member 
     }
 
     private String run(String script, Stream<String> parameters) throws Failure, InterruptedException {
-        ScriptResult result = host.run(ScriptFactory.reading(script, parameters.toArray(String[]::new)));
+        ScriptResult result = etcd.host().run(ScriptFactory.reading(script, parameters.toArray(String[]::new)));
         if (!result.ok()) {
             throw refusal("its files cannot be inspected")
                     .evidence(result.err().lines().toList());
@@ -200,7 +201,9 @@ record MemberInspection(HostAccess host, MemberAccessByHost connections, Member 
     }
 
     private Failure refusal(String why) {
-        return Failure.of(Failure.Kind.REFUSED, "cannot capture the member on " + host.name())
+        return Failure.of(
+                        Failure.Kind.REFUSED,
+                        "cannot capture the member on " + etcd.host().name())
                 .why(why);
     }
 }

@@ -1,14 +1,12 @@
 package dev.rappel.modules.etcd.member.metrics;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.rpc.MetricSamples;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,17 +27,15 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
     private static final long MAX_REQUEST_BYTES = 3 << 19;
 
     /** Queries all members, omitting those that do not respond or have no quota. */
-    public static List<DatabaseUsage> ofCluster(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return Parallel.all(host.partitionHosts(), member -> query(member, connections)).stream()
+    public static List<DatabaseUsage> ofCluster(Etcd etcd) throws Failure, InterruptedException {
+        return Parallel.all(etcd.host().partitionHosts(), member -> query(etcd.on(member))).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    public static Optional<DatabaseUsage> query(HostAccess host, MemberAccessByHost connections)
-            throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            return of(host.name(), rpc.status(), rpc.metrics());
+    public static Optional<DatabaseUsage> query(Etcd etcd) throws InterruptedException {
+        try (EtcdClient rpc = etcd.client()) {
+            return of(etcd.host().name(), rpc.status(), rpc.metrics());
         } catch (Failure unavailable) {
             return Optional.empty(); // etcd.health reports members that are down.
         }

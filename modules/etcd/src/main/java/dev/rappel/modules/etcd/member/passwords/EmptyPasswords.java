@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
@@ -53,7 +54,7 @@ public record EmptyPasswords(
         Map<String, Failure> unchecked = new ConcurrentSkipListMap<>();
         var _ = new Parallel(Math.max(1, hosts.size())).each(hosts, host -> {
             try {
-                stored.put(host.name(), StoredAuth.on(host, connections));
+                stored.put(host.name(), StoredAuth.on(new Etcd(host, connections)));
             } catch (Failure failure) {
                 unchecked.put(host.name(), failure);
             }

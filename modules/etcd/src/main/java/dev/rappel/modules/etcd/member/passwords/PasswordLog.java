@@ -8,10 +8,9 @@ import dev.rappel.modules.Countdown;
 import dev.rappel.modules.SafetyQuery;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.EmptyEntries;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
@@ -26,7 +25,7 @@ import java.util.List;
  * <p>etcd has no request for a snapshot before 3.6, but writes one after {@code snapshot-count} entries. Appending
  * entries that change nothing gets there without a restart or an edit, and can be interrupted at any point.
  */
-public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
+public record PasswordLog(Etcd etcd) {
 
     private static final int ENTRIES_PER_POLL = 5_000;
 
@@ -51,15 +50,15 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
 
     /** Returns the hosts whose members need a raft snapshot before a member joins on 3.4. */
     public List<String> unsafeHosts(ClusterState cluster) throws Failure, InterruptedException {
-        List<HostAccess> members = host.partitionHosts().stream()
+        List<HostAccess> members = etcd.host().partitionHosts().stream()
                 .filter(each -> cluster.on(each.name()).isPresent())
                 .toList();
         List<HostAccess> unsafe = Parallel.all(
                         members,
                         each -> isReplayed(
                                         each,
-                                        MemberConnector.dataDir(each, connections),
-                                        MemberConnector.walDir(each, connections))
+                                        MemberConnector.dataDir(etcd.on(each)),
+                                        MemberConnector.walDir(etcd.on(each)))
                                 ? List.of(each)
                                 : List.<HostAccess>of())
                 .stream()
@@ -67,9 +66,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                 .toList();
         // The log may hold only users that have been deleted, or a value that looks like a hash.
         return unsafe.isEmpty()
-                        || StoredAuth.on(unsafe.getFirst(), connections)
-                                .hashes()
-                                .isEmpty()
+                        || StoredAuth.on(etcd.on(unsafe.getFirst())).hashes().isEmpty()
                 ? List.of()
                 : unsafe.stream().map(HostAccess::name).toList();
     }
@@ -85,15 +82,15 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
 
     /** Makes every member write a raft snapshot. */
     public void truncate(Duration timeout) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(host, timeout);
+        Countdown countdown = new Countdown(etcd.host(), timeout);
         Poller.until(
-                host,
+                etcd.host(),
                 timeout,
-                host::expireObservations,
+                etcd.host()::expireObservations,
                 "raft snapshots",
                 "not every member has written a raft snapshot",
                 () -> {
-                    ClusterState cluster = ClusterQuery.at(host, connections);
+                    ClusterState cluster = etcd.survey();
                     List<String> unsafe = unsafeHosts(cluster);
                     if (!unsafe.isEmpty()) {
                         append(cluster, countdown);
@@ -117,7 +114,7 @@ public record PasswordLog(HostAccess host, MemberAccessByHost connections) {
                 .max()
                 .orElseThrow();
         try {
-            long _ = new EmptyEntries(host, connections, cluster).appendUntil(committed + ENTRIES_PER_POLL, countdown);
+            long _ = new EmptyEntries(etcd, cluster).appendUntil(committed + ENTRIES_PER_POLL, countdown);
         } catch (Failure failure) {
             if (!failure.is(EmptyEntries.Reason.TOO_SLOW)) {
                 throw failure;

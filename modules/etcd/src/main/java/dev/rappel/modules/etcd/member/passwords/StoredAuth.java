@@ -1,11 +1,10 @@
 package dev.rappel.modules.etcd.member.passwords;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.access.database.BackendSummary;
 import dev.rappel.modules.etcd.access.database.BoltTree;
 import dev.rappel.modules.etcd.access.database.HostDatabase;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import io.etcd.jetcd.api.Role;
 import io.etcd.jetcd.api.User;
@@ -28,12 +27,14 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 public record StoredAuth(long revision, AccessRules rules, SortedMap<String, String> hashes) {
 
     /** @throws Failure if the member is not running, or its database cannot be read */
-    public static StoredAuth on(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        String path = MemberConnector.dataDir(host, connections) + "/member/snap/db";
-        return HostDatabase.read(host, path, StoredAuth::read)
-                .orElseThrow(
-                        () -> Failure.of(Failure.Kind.FAILED, "cannot read the users in " + path + " on " + host.name())
-                                .help("run the task with `become: true`"));
+    public static StoredAuth on(Etcd etcd) throws Failure, InterruptedException {
+        String path = MemberConnector.dataDir(etcd) + "/member/snap/db";
+        return HostDatabase.read(etcd.host(), path, StoredAuth::read)
+                .orElseThrow(() -> Failure.of(
+                                Failure.Kind.FAILED,
+                                "cannot read the users in " + path + " on "
+                                        + etcd.host().name())
+                        .help("run the task with `become: true`"));
     }
 
     public static StoredAuth read(BackendSummary.Source source, long length) throws IOException {

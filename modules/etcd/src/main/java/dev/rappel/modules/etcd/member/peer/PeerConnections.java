@@ -11,7 +11,9 @@ import dev.rappel.modules.etcd.access.rpc.MemberStatus;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
@@ -72,13 +74,13 @@ public final class PeerConnections {
      * Returns all connections between the host's member and its healthy peers. A new member needs
      * all of them.
      */
-    public static PeerConnections all(HostAccess host, MemberAccessByHost connections, ClusterState state) {
+    public static PeerConnections all(Etcd etcd, ClusterState state) {
         List<Link> links = new ArrayList<>();
-        state.on(host.name()).map(self -> self.status().id()).ifPresent(self -> {
+        state.on(etcd.host().name()).map(self -> self.status().id()).ifPresent(self -> {
             for (ListedMember peer : state.listed()) {
                 if (peer.id() != self && isHealthy(state, peer.id())) {
                     links.add(new Link(self, peer.id()));
-                    if (hostOf(host, state, peer.id()).isPresent()) {
+                    if (hostOf(etcd.host(), state, peer.id()).isPresent()) {
                         links.add(new Link(peer.id(), self));
                     }
                 }
@@ -87,19 +89,18 @@ public final class PeerConnections {
                 links.add(new Link(self, self));
             }
         });
-        return new PeerConnections(connections, state, links, List.of());
+        return new PeerConnections(etcd.connections(), state, links, List.of());
     }
 
     /**
      * Returns the subset of {@link #all} that works now. Call it before a change, and {@link
      * #verify} after.
      */
-    public static PeerConnections working(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws Failure, InterruptedException {
-        PeerConnections all = all(host, connections, state);
-        List<Outcome> outcomes = all.probe(host, all.links);
+    public static PeerConnections working(Etcd etcd, ClusterState state) throws Failure, InterruptedException {
+        PeerConnections all = all(etcd, state);
+        List<Outcome> outcomes = all.probe(etcd.host(), all.links);
         return new PeerConnections(
-                connections,
+                etcd.connections(),
                 state,
                 outcomes.stream()
                         .filter(outcome -> outcome.problem().isEmpty())
@@ -113,9 +114,9 @@ public final class PeerConnections {
      * member, and those that fail only because its certificate was replaced after it started. The established
      * connections still work, but a restart would close them.
      */
-    public static PeerConnections beforeRestart(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws Failure, InterruptedException {
-        PeerConnections working = working(host, connections, state);
+    public static PeerConnections beforeRestart(Etcd etcd, ClusterState state) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
+        PeerConnections working = working(etcd, state);
         if (broken(working.probed).isEmpty()) {
             return working;
         }
@@ -130,26 +131,25 @@ public final class PeerConnections {
                 .toList();
         if (!ownCertificate.isEmpty()
                 && RunningTls.isPeerCertificateNewerThanProcess(
-                        host, connections.of(host).unit())) {
+                        host, etcd.access().unit())) {
             links.addAll(ownCertificate);
         }
-        return new PeerConnections(connections, state, List.copyOf(links), mesh);
+        return new PeerConnections(etcd.connections(), state, List.copyOf(links), mesh);
     }
 
     /**
      * Returns the connections that isolate a voter that has just been started, for which there is no earlier state to
      * compare with. Returns none if the cluster needs its vote, because a failed start is rolled back by a stop.
      */
-    public static PeerConnections afterStart(HostAccess host, MemberAccessByHost connections, ClusterState state)
-            throws Failure, InterruptedException {
-        Optional<Long> voter = state.on(host.name())
+    public static PeerConnections afterStart(Etcd etcd, ClusterState state) throws Failure, InterruptedException {
+        Optional<Long> voter = state.on(etcd.host().name())
                 .map(MemberReport.Answered::status)
                 .filter(status -> !status.learner())
                 .map(MemberStatus::id);
         List<Link> links = List.of();
         if (voter.isPresent()) {
             long self = voter.get();
-            List<Outcome> mesh = working(host, connections, state).mesh(host);
+            List<Outcome> mesh = working(etcd, state).mesh(etcd.host());
             long others = state.voters().stream()
                     .map(ListedMember::id)
                     .filter(id -> id != self
@@ -160,17 +160,17 @@ public final class PeerConnections {
                 links = PeerIsolation.linksToRepair(self, mesh);
             }
         }
-        return new PeerConnections(connections, state, links, List.of());
+        return new PeerConnections(etcd.connections(), state, links, List.of());
     }
 
     /** Returns one problem for each {@linkplain PeerIsolation isolated} voter of the cluster. */
-    public static List<ClusterProblem> isolatedVoters(
-            HostAccess host, MemberAccessByHost connections, ClusterState state) throws Failure, InterruptedException {
-        List<HostAccess> voters = state.voters(host.partitionHosts());
+    public static List<ClusterProblem> isolatedVoters(Etcd etcd, ClusterState state)
+            throws Failure, InterruptedException {
+        List<HostAccess> voters = state.voters(etcd.host().partitionHosts());
         return voters.isEmpty()
                 ? List.of()
-                : List.copyOf(working(voters.getFirst(), connections, state)
-                        .isolated(host)
+                : List.copyOf(working(etcd.on(voters.getFirst()), state)
+                        .isolated(etcd.host())
                         .values());
     }
 
@@ -236,7 +236,7 @@ public final class PeerConnections {
 
     private String help(HostAccess host) throws Failure, InterruptedException {
         return "check its peer certificates, peer-crl-file, listen-peer-urls and the firewall; the rejecting member logs the reason: "
-                + MemberConnector.controls(host, connections).log()
+                + MemberConnector.controls(new Etcd(host, connections)).log()
                 + " | grep 'rejected connection'";
     }
 
@@ -252,7 +252,7 @@ public final class PeerConnections {
      * @throws Failure of kind FAILED if one is still broken after the timeout
      */
     public void verify(HostAccess host, Duration timeout) throws Failure, InterruptedException {
-        verify(host, timeout, () -> ClusterSurvey.of(host, connections));
+        verify(host, timeout, () -> new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF));
     }
 
     public void verify(HostAccess host, Duration timeout, ClusterQuery.StateQuery survey)

@@ -1,13 +1,11 @@
 package dev.rappel.modules.etcd.member.peer;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.format.config.ConfigSetting;
 import dev.rappel.modules.etcd.format.config.MemberConfig;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -32,9 +30,8 @@ public final class PeerUrlCheck {
      *
      * @param wanted the peer URLs that its next start puts into the list; empty if it keeps them
      */
-    public static Optional<ListedMember> listed(HostAccess host, MemberAccessByHost connections, List<String> wanted)
-            throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+    public static Optional<ListedMember> listed(Etcd etcd, List<String> wanted) throws Failure, InterruptedException {
+        try (EtcdClient rpc = etcd.client()) {
             long id = rpc.status().id();
             List<ListedMember> members = rpc.members();
             return members.stream()

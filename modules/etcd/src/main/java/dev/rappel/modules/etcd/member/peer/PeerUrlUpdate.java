@@ -9,11 +9,11 @@ import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.Poller;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -74,11 +74,11 @@ public record PeerUrlUpdate(HostAccess host, MemberAccessByHost connections, Mem
 
     /** A stopped member cannot name its cluster, so that of the play's other hosts is taken. */
     private ClusterState cluster() throws Failure, InterruptedException {
-        ClusterState own = ClusterSurvey.of(host, connections);
+        ClusterState own = new Etcd(host, connections).survey(Scope.CLUSTER, Wait.BRIEF);
         if (!own.listed().isEmpty()) {
             return own;
         }
-        ClusterState play = ClusterQuery.atBriefly(host, connections);
+        ClusterState play = new Etcd(host, connections).survey(Scope.PLAY, Wait.BRIEF);
         return play.isOneCluster() ? play : own;
     }
 
@@ -199,7 +199,7 @@ public record PeerUrlUpdate(HostAccess host, MemberAccessByHost connections, Mem
 
     /** The entry of a member that was down has been matched only by its name. */
     private void requireId(ListedMember entry) throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+        try (EtcdClient rpc = new Etcd(host, connections).client()) {
             if (rpc.status().id() != entry.id()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,
@@ -248,7 +248,7 @@ public record PeerUrlUpdate(HostAccess host, MemberAccessByHost connections, Mem
         List<HostAccess> routes = Stream.concat(peers.stream(), Stream.of(host)).toList();
         Countdown countdown = new Countdown(host, timeout);
         for (int attempt = 0; ; attempt++) {
-            try (EtcdClient rpc = MemberConnector.open(routes.get(attempt % routes.size()), connections)) {
+            try (EtcdClient rpc = new Etcd(routes.get(attempt % routes.size()), connections).client()) {
                 rpc.updatePeerUrls(id, urls);
                 return;
             } catch (Failure failure) {

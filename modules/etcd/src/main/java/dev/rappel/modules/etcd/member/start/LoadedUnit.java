@@ -1,8 +1,7 @@
 package dev.rappel.modules.etcd.member.start;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.discovery.Member;
 import dev.rappel.modules.etcd.member.discovery.MemberFile;
@@ -22,8 +21,7 @@ public final class LoadedUnit {
     private LoadedUnit() {}
 
     /** Returns the threats to the member's data in a start without a reload. */
-    public static StartFindings check(HostAccess host, MemberStart start, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    public static StartFindings check(Etcd etcd, MemberStart start) throws Failure, InterruptedException {
         Member member = start.member();
         Matcher command = COMMAND.matcher(member.serviceSettings().execStart());
         if (!member.needsReload() || start.config().wrapper() || !command.find()) {
@@ -43,7 +41,7 @@ public final class LoadedUnit {
         MemberStart unreloaded = start.withMember(
                 loaded, MemberStart.of(start.occasion(), loaded).config());
         // systemd shows arguments without their quotes, so a rejected option would prove nothing.
-        return new StartFindings(StartChecks.run(host, unreloaded, connections).all().stream()
+        return new StartFindings(StartChecks.run(etcd, unreloaded).all().stream()
                 .filter(finding -> finding.blocks() && finding.check().protectsData())
                 .map(finding -> new StartFindings.Finding(
                         finding.check(),

@@ -5,6 +5,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.database.HostDatabase;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
@@ -176,8 +178,8 @@ final class MinorStepRules {
                 .toList();
         List<String> unsafe = probe.witness().isEmpty()
                 ? List.of()
-                : new PasswordLog(probe.host(), probe.connections())
-                        .unsafeHosts(ClusterQuery.ofBriefly(others, probe.connections()));
+                : new PasswordLog(new Etcd(probe.host(), probe.connections()))
+                        .unsafeHosts(ClusterQuery.of(others, probe.connections(), Wait.BRIEF));
         return unsafe.isEmpty()
                 ? List.of()
                 : List.of(Fault.harm(new HostProblem(

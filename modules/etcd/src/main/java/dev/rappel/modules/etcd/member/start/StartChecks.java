@@ -6,7 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.BestEffortQuery;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.format.config.MemberConfig;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -32,15 +32,15 @@ public final class StartChecks {
     private StartChecks() {}
 
     /** Returns the findings, which are shared for as long as the discovery is. */
-    public static StartFindings run(HostAccess host, MemberStart start, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    public static StartFindings run(Etcd etcd, MemberStart start) throws Failure, InterruptedException {
+        HostAccess host = etcd.host();
         return host.share(
-                List.of(StartChecks.class, host.name(), start, connections.of(host)), MemberDiscovery.LIFETIME, () -> {
+                List.of(StartChecks.class, host.name(), start, etcd.access()), MemberDiscovery.LIFETIME, () -> {
                     MemberStart next = withEditedScripts(host, LiveManifest.withLivePath(start));
-                    StartFindings findings = evaluate(host, next, connections);
+                    StartFindings findings = evaluate(etcd, next);
                     // A member in a crash loop can exit while its process is examined.
                     return !findings.all().isEmpty() && hasExited(host, next.member())
-                            ? evaluate(host, next.withMember(next.member().stopped(), next.config()), connections)
+                            ? evaluate(etcd, next.withMember(next.member().stopped(), next.config()))
                             : findings;
                 });
     }
@@ -77,8 +77,7 @@ public final class StartChecks {
                         .toList());
     }
 
-    private static StartFindings evaluate(HostAccess host, MemberStart start, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
+    private static StartFindings evaluate(Etcd etcd, MemberStart start) throws Failure, InterruptedException {
         Map<Boolean, List<StartCheck>> byBatching = Stream.of(StartCheck.values())
                 .filter(check -> check.appliesTo(start.occasion()))
                 .filter(check -> isKnowable(check, start))
@@ -86,19 +85,20 @@ public final class StartChecks {
                         check -> !check.rule().queries(start).isEmpty()
                                 || !check.rule().files(start).isEmpty()));
         List<StartCheck> batched = byBatching.getOrDefault(true, List.of());
-        StartProbe probe = new StartProbe(host, connections, start);
+        StartProbe probe = new StartProbe(etcd.host(), etcd.connections(), start);
         // The other checks may wait for the cluster, which takes longer than prefetched answers last.
         try (var others = Parallel.start(() -> evaluate(byBatching.getOrDefault(false, List.of()), start, probe))) {
-            host.prefetch(
-                    batched.stream()
-                            .flatMap(check -> check.rule().queries(start).stream())
-                            .map(query -> StartProbe.shared(query).script())
-                            .distinct()
-                            .toList(),
-                    batched.stream()
-                            .flatMap(check -> check.rule().files(start).stream())
-                            .distinct()
-                            .toList());
+            etcd.host()
+                    .prefetch(
+                            batched.stream()
+                                    .flatMap(check -> check.rule().queries(start).stream())
+                                    .map(query -> StartProbe.shared(query).script())
+                                    .distinct()
+                                    .toList(),
+                            batched.stream()
+                                    .flatMap(check -> check.rule().files(start).stream())
+                                    .distinct()
+                                    .toList());
             List<StartFindings.Finding> findings = evaluate(batched, start, probe);
             findings.addAll(others.get());
             if (start.has(MemberStart.Trait.MOUNTS_EDITED) && start.occasion() == Occasion.START) {

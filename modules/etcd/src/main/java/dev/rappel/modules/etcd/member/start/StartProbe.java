@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.access.rpc.Endpoint;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.InitialCluster;
 import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.access.survey.MemberReason;
@@ -139,8 +140,8 @@ final class StartProbe {
     /** Some of a cluster's members never show a quorum, without which a silent one gets its full deadline again. */
     private ClusterState query(List<HostAccess> hosts) throws Failure, InterruptedException {
         return start.occasion() == Occasion.HEALTH
-                ? ClusterQuery.ofResponsive(hosts, connections)
-                : ClusterQuery.ofBriefly(hosts, connections);
+                ? ClusterQuery.of(hosts, connections, Wait.ALWAYS_BRIEF)
+                : ClusterQuery.of(hosts, connections, Wait.BRIEF);
     }
 
     /** Whether a health check has already waited for this peer in vain. */

@@ -3,7 +3,9 @@ package dev.rappel.modules.etcd.member.start;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.access.rpc.DowngradeStatus;
-import dev.rappel.modules.etcd.access.survey.ClusterSurvey;
+import dev.rappel.modules.etcd.access.survey.Etcd;
+import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
+import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.format.config.EtcdOptions;
 import dev.rappel.modules.etcd.format.version.EtcdVersions;
@@ -139,13 +141,14 @@ final class VersionRule implements StartRule {
             throws Failure, InterruptedException {
         // The status reports it for the whole cluster.
         if (start.occasion() == Occasion.HEALTH
-                || PendingDowngradeProbe.pending(probe.host(), probe.connections(), probe.own())
+                || PendingDowngradeProbe.pending(new Etcd(probe.host(), probe.connections()), probe.own())
                         != DowngradeStatus.ON) {
             return Optional.empty();
         }
         // With a newer peer, it is the downgrade to 3.5 itself.
         return PendingDowngradeProbe.pending(
-                                probe.host(), probe.connections(), ClusterSurvey.of(probe.host(), probe.connections()))
+                                new Etcd(probe.host(), probe.connections()),
+                                new Etcd(probe.host(), probe.connections()).survey(Scope.CLUSTER, Wait.BRIEF))
                         == DowngradeStatus.ON
                 ? Optional.of(Fault.harm(new HostProblem(
                                 "a downgrade is enabled on the cluster, which prevents etcd 3.5 from starting",

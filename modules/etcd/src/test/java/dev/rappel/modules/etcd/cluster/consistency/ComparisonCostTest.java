@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.SlowCheck;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.ClusterStates;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.testkit.LocalHost;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class ComparisonCostTest {
                 return observations.share(RunAs.LOGIN, question, Duration.ofDays(1), ask);
             }
         };
-        DataComparator comparator = new DataComparator(host, MemberAccess.DEFAULTS);
+        DataComparator comparator = new DataComparator(new Etcd(host, MemberAccess.DEFAULTS));
         DataComparison first = comparator.revisions(ClusterStates.cluster(3, 1));
 
         assertThat(comparator.revisions(ClusterStates.cluster(3, 1))).isSameAs(first);

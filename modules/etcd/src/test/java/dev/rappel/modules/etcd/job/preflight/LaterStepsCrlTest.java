@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Hazard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.TestMember;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -91,8 +92,7 @@ final class LaterStepsCrlTest {
             }
         };
         return LaterSteps.ofCluster(
-                        host,
-                        _ -> MemberAccess.DEFAULTS,
+                        new Etcd(host, _ -> MemberAccess.DEFAULTS),
                         TestMember.discovery(),
                         new MinorVersion(3, from),
                         new MinorVersion(3, to),

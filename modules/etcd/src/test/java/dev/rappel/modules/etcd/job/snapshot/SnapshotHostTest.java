@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.modules.etcd.ClusterStates;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.testkit.LocalHost;
@@ -58,7 +59,7 @@ final class SnapshotHostTest {
                 }
             });
         }
-        return SnapshotHost.of(hosts.getFirst(), access, cluster, "h1");
+        return SnapshotHost.of(new Etcd(hosts.getFirst(), access), cluster, "h1");
     }
 
     private static MemberAccess at(String endpoint) {

@@ -10,10 +10,9 @@ import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.modules.etcd.access.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.access.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.access.rpc.EtcdClient;
-import dev.rappel.modules.etcd.access.survey.ClusterQuery;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
-import dev.rappel.modules.etcd.access.survey.MemberConnector;
 import dev.rappel.modules.etcd.access.survey.PendingDowngradeProbe;
 import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
@@ -86,16 +85,16 @@ final class Member35IT {
     }
 
     private ClusterState query() throws Exception {
-        return ClusterQuery.at(host, access);
+        return new Etcd(host, access).survey();
     }
 
     private DowngradeStatus pending() throws Exception {
-        return PendingDowngradeProbe.pending(host, access, query());
+        return PendingDowngradeProbe.pending(new Etcd(host, access), query());
     }
 
     /** Sends a request that 3.5 applies but never responds to. */
     private void request(DowngradeAction action, String target) throws Exception {
-        try (EtcdClient rpc = MemberConnector.open(host, access)) {
+        try (EtcdClient rpc = new Etcd(host, access).client()) {
             rpc.downgrade(action, target, Duration.ofSeconds(2));
         } catch (Failure timeout) {
             assertThat(timeout.why()).contains("timed out");

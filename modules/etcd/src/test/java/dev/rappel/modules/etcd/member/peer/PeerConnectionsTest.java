@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.StatusBuilder;
 import dev.rappel.modules.etcd.access.rpc.ListedMember;
 import dev.rappel.modules.etcd.access.survey.ClusterProblem;
 import dev.rappel.modules.etcd.access.survey.ClusterState;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.access.survey.MemberReport;
 import dev.rappel.testkit.TestCa;
@@ -82,7 +83,7 @@ final class PeerConnectionsTest {
         refusing.add(first);
         PeerConnections peers = working(host);
         assertThatCode(() -> peers.verify(host, Duration.ZERO, () -> state(2))).doesNotThrowAnyException();
-        assertThat(failure(PeerConnections.all(host, MemberAccess.DEFAULTS, state(2)), host))
+        assertThat(failure(PeerConnections.all(new Etcd(host, MemberAccess.DEFAULTS), state(2)), host))
                 .startsWith("h2 → h1");
     }
 
@@ -144,7 +145,7 @@ final class PeerConnectionsTest {
         refusing.addAll(List.of(first, second));
         assertThat(isolatedPeers(host)).isEmpty();
         assertThat(isolatedPeers(host("h1", List.of()))).isEmpty();
-        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.DEFAULTS, state(3)))
+        assertThat(PeerConnections.isolatedVoters(new Etcd(host, MemberAccess.DEFAULTS), state(3)))
                 .map(ClusterProblem::who)
                 .contains("h1", "h2");
     }
@@ -152,18 +153,18 @@ final class PeerConnectionsTest {
     @Test
     void probes_that_fail_everywhere_prove_nothing() throws Exception {
         refusing.addAll(List.of(first, second, third));
-        assertThat(PeerConnections.isolatedVoters(host, MemberAccess.DEFAULTS, state(3)))
+        assertThat(PeerConnections.isolatedVoters(new Etcd(host, MemberAccess.DEFAULTS), state(3)))
                 .isEmpty();
     }
 
     private List<String> isolatedPeers(HostAccess on) throws Exception {
-        return PeerConnections.working(on, MemberAccess.DEFAULTS, state(3)).isolatedPeers(on).stream()
+        return PeerConnections.working(new Etcd(on, MemberAccess.DEFAULTS), state(3)).isolatedPeers(on).stream()
                 .map(ClusterProblem::seen)
                 .toList();
     }
 
     private PeerConnections working(HostAccess on) throws Exception {
-        return PeerConnections.working(on, MemberAccess.DEFAULTS, state(2));
+        return PeerConnections.working(new Etcd(on, MemberAccess.DEFAULTS), state(2));
     }
 
     private String failure(PeerConnections peers, HostAccess on) {
@@ -244,7 +245,7 @@ final class PeerConnectionsTest {
     @Test
     void a_restart_must_repair_an_isolated_member() throws Exception {
         refusing.addAll(List.of(first, second));
-        PeerConnections peers = PeerConnections.beforeRestart(host, MemberAccess.DEFAULTS, state(3));
+        PeerConnections peers = PeerConnections.beforeRestart(new Etcd(host, MemberAccess.DEFAULTS), state(3));
         assertThatExceptionOfType(Failure.class)
                 .isThrownBy(() -> peers.verify(host, Duration.ZERO, () -> state(3)))
                 .satisfies(failure -> assertThat(failure.why()).isEqualTo("h2 → h1: connection closed"));
@@ -256,11 +257,11 @@ final class PeerConnectionsTest {
     void a_restart_need_not_repair_probes_that_prove_nothing() throws Exception {
         refusing.add(first);
         HostAccess alone = host("h1", List.of());
-        assertThatCode(() -> PeerConnections.beforeRestart(alone, MemberAccess.DEFAULTS, state(3))
+        assertThatCode(() -> PeerConnections.beforeRestart(new Etcd(alone, MemberAccess.DEFAULTS), state(3))
                         .verify(alone, Duration.ZERO, () -> state(3)))
                 .doesNotThrowAnyException();
         refusing.addAll(List.of(second, third));
-        assertThatCode(() -> PeerConnections.beforeRestart(host, MemberAccess.DEFAULTS, state(3))
+        assertThatCode(() -> PeerConnections.beforeRestart(new Etcd(host, MemberAccess.DEFAULTS), state(3))
                         .verify(host, Duration.ZERO, () -> state(3)))
                 .doesNotThrowAnyException();
     }
@@ -268,7 +269,7 @@ final class PeerConnectionsTest {
     @Test
     void each_connection_is_probed_once_before_a_restart() throws Exception {
         refusing.add(second);
-        assertThat(PeerConnections.beforeRestart(host, MemberAccess.DEFAULTS, state(3))
+        assertThat(PeerConnections.beforeRestart(new Etcd(host, MemberAccess.DEFAULTS), state(3))
                         .isolatedPeers(host))
                 .hasSize(1);
         assertThat(probes).hasValue(6);
@@ -287,18 +288,20 @@ final class PeerConnectionsTest {
     }
 
     private void verifyStart(ClusterState state) throws Exception {
-        PeerConnections.afterStart(host, MemberAccess.DEFAULTS, state).verify(host, Duration.ZERO, () -> state);
+        PeerConnections.afterStart(new Etcd(host, MemberAccess.DEFAULTS), state)
+                .verify(host, Duration.ZERO, () -> state);
     }
 
     @Test
     void a_lack_of_ssh_sessions_is_retried_and_never_blamed_on_the_member() throws Exception {
         refusedSessions.set(2);
-        assertThat(PeerConnections.all(host, MemberAccess.DEFAULTS, state(3)).allWork(host))
+        assertThat(PeerConnections.all(new Etcd(host, MemberAccess.DEFAULTS), state(3))
+                        .allWork(host))
                 .isTrue();
 
         refusedSessions.set(3);
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> PeerConnections.isolatedVoters(host, MemberAccess.DEFAULTS, state(3)))
+                .isThrownBy(() -> PeerConnections.isolatedVoters(new Etcd(host, MemberAccess.DEFAULTS), state(3)))
                 .satisfies(failure ->
                         assertThat(failure.help()).contains("MaxSessions").doesNotContain("firewall"));
     }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.member.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class DataMountRuleTest {
         for (MemberStart.Trait trait : traits) {
             start = start.with(trait);
         }
-        return StartChecks.run(host, start, MemberAccess.DEFAULTS).all().stream()
+        return StartChecks.run(new Etcd(host, MemberAccess.DEFAULTS), start).all().stream()
                 .filter(finding -> finding.check() == StartCheck.DATA_MOUNT)
                 .toList();
     }

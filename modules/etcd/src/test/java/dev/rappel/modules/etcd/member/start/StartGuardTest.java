@@ -17,6 +17,7 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.module.UpcomingStart;
 import dev.rappel.modules.etcd.access.database.TestDatabase;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.TestMember;
 import java.nio.charset.StandardCharsets;
@@ -315,7 +316,7 @@ final class StartGuardTest {
     @Test
     void a_single_member_is_restored_despite_force_new_cluster() throws Exception {
         FakeMemberHost host = forced();
-        assertThat(StartChecks.run(host, MemberStart.ofRestore(host.member(), false), MemberAccess.DEFAULTS)
+        assertThat(StartChecks.run(new Etcd(host, MemberAccess.DEFAULTS), MemberStart.ofRestore(host.member(), false))
                         .all())
                 .isEmpty();
     }

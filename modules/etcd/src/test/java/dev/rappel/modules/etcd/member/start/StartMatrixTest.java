@@ -17,6 +17,7 @@ import dev.rappel.engine.module.StartReview;
 import dev.rappel.engine.plan.Acceptances;
 import dev.rappel.modules.etcd.access.database.TestDatabase;
 import dev.rappel.modules.etcd.access.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.MemberAccess;
 import dev.rappel.modules.etcd.change.restart.OutageRestart;
 import dev.rappel.modules.etcd.format.version.MinorVersion;
@@ -175,8 +176,8 @@ final class StartMatrixTest {
     void a_rollback_is_refused_unless_the_operator_has_accepted_the_hazard() throws Exception {
         FakeMemberHost host = host(Way.ROLLBACK);
         String symptom = damage(StartCheck.FORCE_NEW_CLUSTER, host);
-        StartFindings findings =
-                StartChecks.run(host, MemberStart.of(Occasion.ROLLBACK, host.member()), MemberAccess.DEFAULTS);
+        StartFindings findings = StartChecks.run(
+                new Etcd(host, MemberAccess.DEFAULTS), MemberStart.of(Occasion.ROLLBACK, host.member()));
 
         assertThat(findings.toReview(inRun(host, Acceptances.NONE), Waivers.NONE, List.of())
                         .denial())
@@ -450,6 +451,6 @@ final class StartMatrixTest {
     }
 
     private static StartReview directly(FakeMemberHost host, Waivers waivers, MemberStart start) throws Exception {
-        return StartChecks.run(host, start, MemberAccess.DEFAULTS).toReview(host, waivers, List.of());
+        return StartChecks.run(new Etcd(host, MemberAccess.DEFAULTS), start).toReview(host, waivers, List.of());
     }
 }
