@@ -39,6 +39,12 @@ final class ObservationsIT {
     private static final Pattern REQUEST =
             Pattern.compile("(HostConnection: \\S+|GrpcConnection: .*): \\d+ ms[,:] (.*)");
 
+    /** Any script, and those that discover a member or list a host's members. */
+    private static final Pattern SCRIPT = Pattern.compile("HostConnection: \\S+: \\+?\\d+ ms, status");
+
+    private static final Pattern DISCOVERY =
+            Pattern.compile("status \\d+: (Discovers the member|Lists the etcd members)");
+
     /** How many of these there are depends on the time: probes, renewals, and the polls of a member that starts. */
     private static final Pattern PERIODIC = Pattern.compile("answer a linearizable read|renew a lease");
 
@@ -79,6 +85,22 @@ final class ObservationsIT {
         return Collections.min(counts);
     }
 
+    /** Like {@link #requestsPerMember}, for the lines of the debug log that match. */
+    private static long perMember(int play, Pattern pattern) throws Exception {
+        var notes = new Command(roll.directory()).notes();
+        List<Instant> times = notes.debugLog().stream()
+                .filter(pattern.asPredicate())
+                .map(line -> Instant.parse(line.substring(0, line.indexOf(' '))))
+                .toList();
+        List<Long> counts = notes.batches(play).stream()
+                .map(span -> times.stream()
+                        .filter(at -> !at.isBefore(span.getFirst()) && !at.isAfter(span.getLast()))
+                        .count())
+                .toList();
+        System.out.println(pattern + " per member: " + counts);
+        return Collections.min(counts);
+    }
+
     /** A slow machine lets some answers expire, so the fewest requests of three runs count. */
     private static void assertWithinBudget(long budget, Callable<Long> countedRun) throws Exception {
         long fewest = Long.MAX_VALUE;
@@ -115,6 +137,8 @@ final class ObservationsIT {
     void the_downgrade_of_a_member_keeps_its_budget() throws Exception {
         assertThat(roll.run().status()).isZero();
         assertThat(requestsPerMember(1)).isBetween(1L, 53L);
+        assertThat(perMember(1, SCRIPT)).isBetween(1L, 66L);
+        assertThat(perMember(1, DISCOVERY)).isBetween(1L, 8L);
     }
 
     /**
