@@ -30,16 +30,15 @@ public record ConditionWait(String goal, Duration delay, Duration timeout, Durat
             host.pause(delay);
         }
         ProbeResult last = new ProbeResult(false, "`delay` left no time for a check", "");
-        String reported = "";
+        long reportedSecond = -1;
         while (!time.isOver()) {
             last = check.probe(last.stamp(), time.remaining());
             if (last.satisfied()) {
                 break;
             }
-            String progress = "waiting until %s %s: %s".formatted(goal, time, last.seen());
-            if (!progress.equals(reported)) {
-                host.reportProgress(progress);
-                reported = progress;
+            if (time.elapsed().toSeconds() > reportedSecond) {
+                reportedSecond = time.elapsed().toSeconds();
+                host.reportProgress("waiting until %s %s: %s".formatted(goal, time, last.seen()));
             }
             // Rounded up, or the last pause would end just before the timeout.
             host.pause(Duration.ofMillis(Math.clamp(time.remaining().toMillis() + 1, 0, interval.toMillis())));
