@@ -1,6 +1,7 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.json.SharedTexts;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.KnownSecrets;
@@ -31,6 +32,8 @@ final class FileJournal extends Journal {
     private final EventJson json;
     private final SecretsFile kept;
     private final DigestKey key;
+    private final SharedTexts scripts = sharedScripts();
+    private final SealedFields sealedFields = new SealedFields();
     private long last;
     private long length;
     private Optional<IOException> broken = Optional.empty();
@@ -61,6 +64,11 @@ final class FileJournal extends Journal {
     @Override
     public Optional<Path> file() {
         return Optional.of(file);
+    }
+
+    /** Returns the table of the long texts in the readable parts of one journal's lines. */
+    static SharedTexts sharedScripts() {
+        return new SharedTexts("script"::equals);
     }
 
     /** Returns the file that exists for as long as a journal has not been closed. */
@@ -99,6 +107,7 @@ final class FileJournal extends Journal {
             return;
         }
         broken = Optional.of(why);
+        sealedFields.stopSharing();
         try {
             Files.deleteIfExists(reserveFile(file));
             try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
@@ -131,7 +140,11 @@ final class FileJournal extends Journal {
         if (!isFinalEvent(event)) {
             kept.keep(line.toString());
         }
-        SealedFields.seal(line, key);
+        sealedFields.seal(line, key);
+        // The last line is also read on its own.
+        if (!isFinalEvent(event)) {
+            scripts.pack(line);
+        }
         byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
         out.write(bytes);
         last++;

@@ -1,6 +1,7 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.json.SharedTexts;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.DigestKeyFile;
 import dev.rappel.engine.text.Failure;
@@ -27,6 +28,8 @@ public final class JournalReader {
 
     private final Path file;
     private final List<DigestKey> keys;
+    private final SealedFields sealedFields = new SealedFields();
+    private final SharedTexts scripts = FileJournal.sharedScripts();
     private boolean isComplete = true;
 
     JournalReader(Path file) {
@@ -131,10 +134,11 @@ public final class JournalReader {
         try {
             JsonNode node = JsonMapper.shared().readTree(text);
             if (node.path("seq").longValue(0) == expected) {
-                isComplete &= SealedFields.open(node, keys);
+                scripts.unpack(node);
+                isComplete &= sealedFields.open(node, keys);
                 return node;
             }
-        } catch (JacksonException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             throw broken(expected).cause(e);
         }
         throw broken(expected);

@@ -1,6 +1,7 @@
 package dev.rappel.engine.journal;
 
 import dev.rappel.engine.json.Codec;
+import dev.rappel.engine.json.SharedTexts;
 import dev.rappel.engine.plan.saved.PrivateContentJson;
 import dev.rappel.engine.secret.DigestKey;
 import dev.rappel.engine.secret.SecretMasker;
@@ -21,14 +22,32 @@ final class SealedFields {
     private static final String SEALED = "sealed";
     private static final JsonNode MASK = Codec.JSON.stringNode(SecretMasker.MASK);
 
-    private SealedFields() {}
+    /** Not shared with the readable part of a line, which must decode without the key. */
+    private final SharedTexts texts = new SharedTexts(_ -> true);
 
-    static void seal(ObjectNode line, DigestKey key) {
+    private final GrowingFacts facts = new GrowingFacts();
+    private boolean isSharing = true;
+
+    /** Later lines must not refer to the texts of one that could not be written. */
+    void stopSharing() {
+        isSharing = false;
+    }
+
+    /** Takes the lines of one journal, in order. */
+    void seal(ObjectNode line, DigestKey key) {
         ObjectNode sealed = Codec.JSON.objectNode();
         extract(line, "", sealed);
         if (!sealed.isEmpty()) {
+            if (isSharing) {
+                facts.pack(hostOf(line), sealed);
+                texts.pack(sealed);
+            }
             line.put(SEALED, key.sealer().seal(sealed.toString()));
         }
+    }
+
+    private static String hostOf(JsonNode line) {
+        return line.path("host").asString("");
     }
 
     private static void extract(JsonNode node, String pointer, ObjectNode sealed) {
@@ -83,14 +102,17 @@ final class SealedFields {
     }
 
     /** Restores a line with the first key that fits, and returns whether it is now complete. */
-    static boolean open(JsonNode line, List<DigestKey> keys) {
+    boolean open(JsonNode line, List<DigestKey> keys) {
         if (!line.has(SEALED)) {
             return true;
         }
         for (DigestKey key : keys) {
             Optional<String> opened = key.sealer().open(line.get(SEALED).asString(""));
             if (opened.isPresent()) {
-                JsonMapper.shared().readTree(opened.get()).forEachEntry((path, value) -> {
+                ObjectNode sealed = JsonMapper.shared().readTree(opened.get()).asObject();
+                texts.unpack(sealed);
+                facts.unpack(hostOf(line), sealed);
+                sealed.forEachEntry((path, value) -> {
                     JsonPointer pointer = JsonPointer.compile(path);
                     line.withObject(pointer.head()).set(pointer.last().getMatchingProperty(), value);
                 });

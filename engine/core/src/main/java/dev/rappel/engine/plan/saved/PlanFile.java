@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.saved;
 
+import dev.rappel.engine.json.SharedTexts;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.platform.DurableFiles;
 import dev.rappel.engine.platform.OutputFile;
@@ -54,7 +55,9 @@ public final class PlanFile {
 
     /** See {@link #write(Path, KnownSecrets, Content)}. */
     public static Written write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
-        String text = new PlanJson(secrets.sealing()).write(plan).toPrettyString() + "\n";
+        JsonNode node = new PlanJson(secrets.sealing()).write(plan);
+        sharedTexts().pack(node);
+        String text = node.toPrettyString() + "\n";
         return write(file, secrets, out -> out.accept(text));
     }
 
@@ -135,6 +138,10 @@ public final class PlanFile {
         return failure.why(why).help("choose another path with --out FILE");
     }
 
+    private static SharedTexts sharedTexts() {
+        return new SharedTexts(Set.of("before", "after", "text", "script")::contains);
+    }
+
     /** Reads a plan; empty if the file contains something else, such as a playbook. */
     public static Optional<Plan> read(Path file) throws Failure {
         try {
@@ -142,7 +149,11 @@ public final class PlanFile {
                 return Optional.empty();
             }
             JsonNode node = JsonMapper.shared().readTree(SavedText.read(file));
-            return PlanJson.isPlan(node) ? Optional.of(PlanJson.read(node)) : Optional.empty();
+            if (!PlanJson.isPlan(node)) {
+                return Optional.empty();
+            }
+            sharedTexts().unpack(node);
+            return Optional.of(PlanJson.read(node));
         } catch (JacksonException | IllegalArgumentException e) {
             throw Failure.of(Failure.Kind.INVALID, file + " is not a valid plan")
                     .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
