@@ -67,8 +67,14 @@ public final class SecretAssignments {
     public static List<Range> find(String text) {
         SecretAssignments scan = new SecretAssignments(text.contains("LoginModule"));
         if (scan.jaas || SecretNames.mayOccurIn(text)) {
+            boolean followsName = false;
             for (String line : text.split("\n", -1)) {
-                scan.line(line.stripTrailing());
+                boolean hasName = SecretNames.mayOccurIn(line);
+                // The patterns are slow, and most lines have no secret name in or above them.
+                if (hasName || followsName || scan.jaas || !scan.block.equals(Block.NONE)) {
+                    scan.line(line.stripTrailing());
+                }
+                followsName = hasName;
                 scan.previous = line;
                 scan.offset += line.length() + 1;
             }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Decides from the name of a variable or key whether its value is a secret. */
 public final class SecretNames {
     /** Rejects most names without splitting them. */
-    private static final List<String> HINTS = List.of("pass", "pasw", "pwd", "secret", "token", "key", "auth");
+    private static final List<String> HINTS = List.of("pass", "pasw", "pwd", "secret", "token");
 
     private static final Pattern WORD_BREAK = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
@@ -82,6 +82,9 @@ public final class SecretNames {
                 return true;
             }
         }
-        return false;
+        if (lower.contains("key") && (lower.contains("api") || lower.contains("private") || lower.contains("client"))) {
+            return true;
+        }
+        return lower.contains("auth") && (lower.contains("master") || lower.contains("sst"));
     }
 }

@@ -515,7 +515,10 @@ public final class PlanText {
                         names.size() > 1 && names.size() == play.hosts().size();
                 groups.put(
                         everywhere ? "all" : HostNameRanges.brief(names),
-                        outcomeText.lines(task, task.on(names.getFirst()).orElseThrow(), margin, repeated));
+                        repeated.isEmpty()
+                                ? lines
+                                : outcomeText.lines(
+                                        task, task.on(names.getFirst()).orElseThrow(), margin, repeated));
             }
         });
         return groups;
@@ -527,7 +530,8 @@ public final class PlanText {
 
     private boolean hasLines(TaskPlan task) {
         return task.hostPlans().stream()
-                .anyMatch(host -> !outcomeText.lines(task, host, 0).isEmpty());
+                .anyMatch(host -> host.changingActs().findAny().isPresent()
+                        || !outcomeText.lines(task, host, 0).isEmpty());
     }
 
     private int width(List<String> texts, int max) {

@@ -39,6 +39,9 @@ final class RepeatedDiffs {
 
     static RepeatedDiffs in(PlayPlan play) {
         Map<Key, String> firstHosts = new HashMap<>();
+        if (play.hosts().size() < 2) {
+            return NONE;
+        }
         for (TaskPlan task : play.tasks()) {
             // A roll is printed in the order of its hosts.
             Stream<TaskPlan.HostPlan> hosts = play.rolls()
@@ -50,8 +53,15 @@ final class RepeatedDiffs {
         return new RepeatedDiffs(firstHosts);
     }
 
+    boolean isEmpty() {
+        return firstHosts.isEmpty();
+    }
+
     /** Returns the earlier host for which the act's diff is printed, if there is one. */
     Optional<String> printedFor(TaskPlan task, String host, Act act) {
+        if (isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(firstHosts.get(new Key(task, act))).filter(first -> !first.equals(host));
     }
 }

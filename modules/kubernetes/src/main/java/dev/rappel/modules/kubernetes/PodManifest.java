@@ -30,7 +30,8 @@ record PodManifest(HostPath path, Optional<String> content) {
 
     /** Whether the content describes a pod. */
     boolean isPod() {
-        return KIND.matcher(text()).find();
+        // Every edited file is tested, and the pattern is slow.
+        return text().contains("Pod") && KIND.matcher(text()).find();
     }
 
     /** Returns the name by which the guards know the pod: its binary if they guard that, or else the file's stem. */

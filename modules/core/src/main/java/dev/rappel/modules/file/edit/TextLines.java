@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 
 /** An editable list of lines that preserves each line's terminator. A subclass changes how lines are compared. */
 public class TextLines {
-    private final List<String> lines;
+    private final List<String> lines = new ArrayList<>();
     private final String end;
 
     TextLines(String text) {
@@ -15,7 +15,13 @@ public class TextLines {
 
     /** Splits a text whose new lines will get the terminator {@code end}. If that is LF, a CR is part of its line. */
     protected TextLines(String text, String end) {
-        this.lines = new ArrayList<>(text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)", 0)));
+        int start = 0;
+        while (start < text.length()) {
+            int newline = text.indexOf('\n', start);
+            int next = newline < 0 ? text.length() : newline + 1;
+            lines.add(text.substring(start, next));
+            start = next;
+        }
         this.end = end;
     }
 
