@@ -163,10 +163,10 @@ public record RollbackScope(
                 .anyMatch(StoredValues::isIncomplete)) {
             return Optional.of("its rollback needs a secret, which the journal does not hold");
         }
-        boolean loadedSince = changes.stream().anyMatch(later -> later.id() >= entry.id() && hasLoaded(later, changes));
+
         return entry.invocation().has(Invocation.Trait.UNCHECKED_UNDO)
                         && !entry.undoSteps().isEmpty()
-                        && loadedSince
+                        && changes.stream().anyMatch(later -> later.id() >= entry.id() && hasLoaded(later, changes))
                 ? Optional.of("an older version of rappel did not record whether its data would still be readable")
                 : Optional.empty();
     }

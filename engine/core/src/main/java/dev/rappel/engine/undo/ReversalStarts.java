@@ -15,7 +15,11 @@ public record ReversalStarts(Reversal reversal) {
 
     /** Returns the start that reverting a change makes, as seen before anything is restored. */
     public Optional<UpcomingStart> beforeRestore(Entry change) {
-        List<PendingChange> restores = reversal.scope().reverted().reversed().stream()
+        return hasStart(change) ? Optional.of(describe(change, restoresOn(change))) : Optional.empty();
+    }
+
+    private List<PendingChange> restoresOn(Entry change) {
+        return reversal.scope().reverted().reversed().stream()
                 .filter(entry -> entry.on().equals(change.on()) && entry.isInEffect())
                 .filter(entry -> !entry.state().hasReached(Entry.State.RESTORED))
                 .map(entry -> new PendingChange(
@@ -27,19 +31,19 @@ public record ReversalStarts(Reversal reversal) {
                                 .toList(),
                         true))
                 .toList();
-        return describe(change, restores);
     }
 
     /** Returns that start as seen once the files are restored. */
     public Optional<UpcomingStart> afterRestore(Entry change) {
-        return describe(change, List.of());
+        return hasStart(change) ? Optional.of(describe(change, List.of())) : Optional.empty();
     }
 
-    private Optional<UpcomingStart> describe(Entry change, List<PendingChange> restores) {
-        if (change.undoTargets().isEmpty() || !starts(change)) {
-            return Optional.empty();
-        }
-        return Optional.of(new UpcomingStart(
+    private boolean hasStart(Entry change) {
+        return !change.undoTargets().isEmpty() && starts(change);
+    }
+
+    private UpcomingStart describe(Entry change, List<PendingChange> restores) {
+        return new UpcomingStart(
                 ServiceMember.Purpose.ROLLBACK,
                 change.undoTargets().stream()
                         .map(target -> new MayStart(target, true))
@@ -55,7 +59,7 @@ public record ReversalStarts(Reversal reversal) {
                         .filter(entry -> entry.on().equals(change.on()))
                         .flatMap(entry -> entry.intent().checkpoint().stream())
                         .toList(),
-                new UpcomingStart.Surroundings(List.of(), false, false)));
+                new UpcomingStart.Surroundings(List.of(), false, false));
     }
 
     private boolean starts(Entry change) {

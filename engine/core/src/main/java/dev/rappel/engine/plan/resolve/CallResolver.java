@@ -411,11 +411,16 @@ public final class CallResolver {
      * @param learned the values set on the host by earlier tasks
      */
     public List<Iteration> iterations(Play play, Task task, Host host, NameBindings learned) {
+        return iterations(play, task, host, learned, items -> LoopItem.of(items, secrets.key()));
+    }
+
+    private List<Iteration> iterations(
+            Play play, Task task, Host host, NameBindings learned, Function<Value.ListValue, List<LoopItem>> identify) {
         if (ansibleSkips.isEmpty()) {
-            return expand(play, task, host, learned);
+            return expand(play, task, host, learned, identify);
         }
         AnsibleSkips skips = ansibleSkips.get();
-        return expand(play, task, host, skips.visible(learned)).stream()
+        return expand(play, task, host, skips.visible(learned), identify).stream()
                 .map(iteration -> new Iteration(
                         now -> iteration.bind(skips.visible(now)),
                         now -> skips.skipIfUnavailable(
@@ -423,7 +428,8 @@ public final class CallResolver {
                 .toList();
     }
 
-    private List<Iteration> expand(Play play, Task task, Host host, NameBindings learned) {
+    private List<Iteration> expand(
+            Play play, Task task, Host host, NameBindings learned, Function<Value.ListValue, List<LoopItem>> identify) {
         Function<NameBindings, TaskEvaluation> with = now -> new TaskEvaluation(play, task, host, now);
         Function<CallResolution, List<Iteration>> unlessSkipped = reason -> List.of(new Iteration(
                 now -> with.apply(now).withUnknownItem().learned(),
@@ -437,7 +443,7 @@ public final class CallResolver {
             case EvaluationResult.Known(Value value) -> {
                 Value.ListValue items = new Value.ListValue(TaskEvaluation.elements(value));
                 NamedSecrets.register(BuiltInNames.ITEM, items, secrets);
-                List<LoopItem> identities = LoopItem.of(items, secrets.key());
+                List<LoopItem> identities = identify.apply(items);
                 yield IntStream.range(0, items.items().size())
                         .mapToObj(i -> new Iteration(
                                 identities.get(i).identity(),
@@ -534,7 +540,15 @@ public final class CallResolver {
                 .lookups(host.name(), entry.place().play(), entry.place().task());
         NameBindings recalled =
                 learned.withLookups(new TaskLookups(host.name(), lookups, () -> false, _ -> {}, secrets));
-        for (Iteration iteration : iterations(play, task, host, recalled)) {
+        // This is called for each change of a loop, so it computes no item's digest, and tries the recorded one first.
+        List<Iteration> iterations = new ArrayList<>(iterations(
+                play,
+                task,
+                host,
+                recalled,
+                items -> Collections.nCopies(items.items().size(), LoopItem.NONE)));
+        Collections.rotate(iterations, -entry.place().iteration());
+        for (Iteration iteration : iterations) {
             NameBindings bound = iteration.bind(recalled);
             if (resolve(task.module(), play, task, host, bound, task.scope().bindings(host, bound, secrets))
                             instanceof CallResolution.Ready<?, ?> ready
