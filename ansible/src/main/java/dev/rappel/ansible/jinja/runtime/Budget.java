@@ -1,8 +1,8 @@
 package dev.rappel.ansible.jinja.runtime;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Enforces the limits of one evaluation. */
 public final class Budget {
@@ -68,7 +68,8 @@ public final class Budget {
     }
 
     private static List<Object> entries(Map<?, ?> map) {
-        return Stream.<Object>concat(map.keySet().stream(), map.values().stream())
-                .toList();
+        List<Object> entries = new ArrayList<>(map.keySet());
+        entries.addAll(map.values());
+        return entries;
     }
 }

@@ -207,6 +207,26 @@ public final class RecordSchema<R extends Record> {
 
     /** Decodes a mapping without templates; empty if an error was reported. */
     public Optional<R> decode(YamlNode node, DiagnosticCollector problems) {
+        return decode(node, Map.of(), problems);
+    }
+
+    /** Whether a component takes any variables, and decoding these would return them as they are. */
+    public boolean decodesUnchanged(String name, Value.MapValue variables) {
+        return shape(name).type().equals(new ValueType.MapType(ValueType.Simple.ANY))
+                && !UntypedDecoder.anyLeaf(variables, leaf -> !isCanonical(leaf));
+    }
+
+    private static boolean isCanonical(Value leaf) {
+        return switch (leaf) {
+            case Value.Text _, Value.Nothing _ -> true;
+            case Value.Int(long number, String written) -> written.equals(Long.toString(number));
+            case Value.Bool(boolean truth, String written) -> written.equals(Boolean.toString(truth));
+            default -> false;
+        };
+    }
+
+    /** @param decoded the components that replace those of the node; see {@link #decodesUnchanged} */
+    public Optional<R> decode(YamlNode node, Map<String, Value> decoded, DiagnosticCollector problems) {
 
         DiagnosticCollector own = new DiagnosticCollector();
         Optional<Value> value = new NodeDecoder(own).decode(node, new DecodingTarget.Nested(this));
@@ -214,8 +234,10 @@ public final class RecordSchema<R extends Record> {
         if (own.hasErrors() || !(value.orElse(null) instanceof Value.MapValue fields)) {
             return Optional.empty();
         }
+        SequencedMap<String, Value> all = new LinkedHashMap<>(fields.fields());
+        all.putAll(decoded);
         try {
-            return Optional.of(construct(fields));
+            return Optional.of(construct(new Value.MapValue(all)));
         } catch (IllegalArgumentException e) {
             String reason = e.getMessage();
             problems.add(Diagnostic.error(

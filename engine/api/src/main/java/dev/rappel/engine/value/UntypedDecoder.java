@@ -105,9 +105,19 @@ public final class UntypedDecoder {
     /** Whether a predicate holds for any value in the lists and mappings of a value, or for the value itself if it is neither. */
     public static boolean anyLeaf(Value value, Predicate<Value> test) {
         return switch (value) {
-            case Value.ListValue(var items) -> items.stream().anyMatch(item -> anyLeaf(item, test));
-            case Value.MapValue(var fields) -> fields.values().stream().anyMatch(field -> anyLeaf(field, test));
+            case Value.ListValue(var items) -> anyLeaf(items, test);
+            case Value.MapValue(var fields) -> anyLeaf(fields.values(), test);
             case Value.Scalar _, Value.Secret _, Value.Nothing _ -> test.test(value);
         };
+    }
+
+    /** A loop, as this runs for every argument of every call. */
+    private static boolean anyLeaf(Iterable<Value> values, Predicate<Value> test) {
+        for (Value value : values) {
+            if (anyLeaf(value, test)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -310,7 +310,18 @@ public final class CallBuilder<A extends Record> {
     }
 
     private Optional<A> decode(SourceSpan span, DiagnosticCollector problems) {
-        spec.anyName().ifPresent(any -> given.put(any, new Value.MapValue(others)));
+        if (spec.anyName().isPresent()) {
+            String any = spec.anyName().get();
+            Value.MapValue variables = new Value.MapValue(others);
+            given.put(any, variables);
+            // A loop may append to a fact, which would be copied twice in every iteration.
+            if (spec.schema().decodesUnchanged(any, variables)) {
+                SequencedMap<String, Value> declared = new LinkedHashMap<>(given);
+                declared.put(any, ModuleCall.nothing());
+                return spec.schema()
+                        .decode(YamlNodes.of(new Value.MapValue(declared), span), Map.of(any, variables), problems);
+            }
+        }
         // Compare the written form: values such as versions can be equal but written differently.
         YamlNode node = YamlNodes.of(new Value.MapValue(given), span);
         Decoded cached = decodedCache.get(span);
