@@ -31,7 +31,7 @@ public final class ConnectionSource implements AutoCloseable {
      */
     public HostConnections open(
             List<SshTarget> targets, Function<String, Optional<SshTarget>> others, Duration lockTimeout) {
-        return new HostConnections(targets, others, connector, lockTimeout, sudo, () -> {});
+        return new HostConnections(targets, others, connector, lockTimeout, sudo, ScriptSlots.Limit.DEFAULT, () -> {});
     }
 
     /** Sets how the text that goes to the hosts' logs is masked. */

@@ -12,7 +12,6 @@ import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.ScriptOutput;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
-import dev.rappel.engine.ssh.shell.ShellReaper;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ConnectionFactory;
@@ -77,7 +76,7 @@ final class HostConnection {
     private final Map<RunAs, ConnectionCache> caches = new ConcurrentHashMap<>();
     private final Observations observations;
     private final SpareShell spare = new SpareShell();
-    private final ShellReaper reaper = new ShellReaper();
+    private final SharedMachines machines;
     private final Queue<Connection> replaced = new ConcurrentLinkedQueue<>();
     private @Nullable Connection connection;
     private @Nullable HostLock held;
@@ -112,8 +111,10 @@ final class HostConnection {
             ConnectionFactory connector,
             Semaphore connecting,
             RunLocks locks,
+            SharedMachines machines,
             Observations observations,
             SudoState sudo) {
+        this.machines = machines;
         this.sudo = sudo;
         this.observations = observations;
         this.target = target;
@@ -320,7 +321,7 @@ final class HostConnection {
             Consumer<ScriptOutput> outputs)
             throws Failure, InterruptedException {
         shells.acquire();
-        try {
+        try (ScriptSlots.Slot _ = slot()) {
             RemoteShell shell = shell(privileges, CONNECT_TIMEOUT);
             boolean modifies = scripts.stream().anyMatch(script -> script.impact() instanceof Script.Impact.Any);
             if (modifies && !target.isLocal()) {
@@ -351,16 +352,23 @@ final class HostConnection {
             return;
         }
         shells.acquire();
-        try {
+        try (ScriptSlots.Slot _ = slot()) {
             returnToPool(shell(privileges, connecting));
         } finally {
             shells.release();
         }
     }
 
+    private ScriptSlots.Slot slot() throws InterruptedException {
+        return machines.slots(target, Optional.ofNullable(machineId)).take();
+    }
+
     private RemoteShell shell(RunAs privileges, Duration connecting) throws Failure, InterruptedException {
         Connection current = connection(connecting);
         RunAs plain = effectiveUser(current, privileges);
+        if (target.isLocal()) {
+            return openShell(current, plain);
+        }
         List<RemoteShell> others = new ArrayList<>();
         try {
             synchronized (idle) {
@@ -399,10 +407,9 @@ final class HostConnection {
     }
 
     private RemoteShell openShell(Connection current, RunAs user) throws Failure, InterruptedException {
-        RemoteShell shell = RemoteShell.openForData(current, user);
-        if (target.isLocal()) {
-            reaper.watch(shell);
-        }
+        RemoteShell shell = target.isLocal()
+                ? machines.localShells().borrow(current, user)
+                : RemoteShell.openForData(current, user);
         newest.put(user, shell);
         return shell;
     }
@@ -444,6 +451,10 @@ final class HostConnection {
             shell.close();
             return;
         }
+        if (target.isLocal()) {
+            machines.localShells().giveBack(shell);
+            return;
+        }
         synchronized (idle) {
             idle.computeIfAbsent(shell.privileges(), r -> new ArrayDeque<>()).addFirst(shell);
         }
@@ -461,7 +472,7 @@ final class HostConnection {
      */
     void data(RunAs privileges, WithData work) throws Failure, IOException, InterruptedException {
         data.acquire();
-        try {
+        try (ScriptSlots.Slot _ = slot()) {
             Connection current = connection();
             UploadShell uploadShell = uploadShell(current, effectiveUser(current, privileges));
             boolean succeeded = false;
@@ -469,7 +480,10 @@ final class HostConnection {
                 work.on(current, uploadShell.shell());
                 succeeded = true;
             } finally {
-                if (succeeded) {
+                if (succeeded && target.isLocal()) {
+                    // A new one is cheap here, and each name would keep its own.
+                    uploadShell.shell().finish();
+                } else if (succeeded) {
                     synchronized (uploadShells) {
                         uploadShells.addFirst(uploadShell);
                     }

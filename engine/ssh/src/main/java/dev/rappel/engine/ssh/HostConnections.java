@@ -46,10 +46,18 @@ public final class HostConnections implements Hosts, AutoCloseable {
 
     private final UploadPriority uploadPriority = new UploadPriority();
     private final Observations observations = new Observations();
+    private final SharedMachines machines;
     private final Runnable onClose;
 
     HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
-        this(targets, _ -> Optional.empty(), connector, LOCK_TIMEOUT, new SudoState(), onClose);
+        this(
+                targets,
+                _ -> Optional.empty(),
+                connector,
+                LOCK_TIMEOUT,
+                new SudoState(),
+                ScriptSlots.Limit.DEFAULT,
+                onClose);
     }
 
     /** @param others resolves a host that is not among the targets, when it is first needed */
@@ -59,15 +67,18 @@ public final class HostConnections implements Hosts, AutoCloseable {
             ConnectionFactory connector,
             Duration lockTimeout,
             SudoState sudo,
+            ScriptSlots.Limit limit,
             Runnable onClose) {
         this.onClose = onClose;
+        this.machines = new SharedMachines(limit);
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks(lockTimeout);
         this.onDemand = name -> others.apply(name)
-                .map(target -> new HostConnection(target, connector, connecting, locks, observations, sudo));
+                .map(target -> new HostConnection(target, connector, connecting, locks, machines, observations, sudo));
         for (SshTarget target : targets) {
             connections.put(
-                    target.name(), new HostConnection(target, connector, connecting, locks, observations, sudo));
+                    target.name(),
+                    new HostConnection(target, connector, connecting, locks, machines, observations, sudo));
         }
     }
 
@@ -254,6 +265,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
         for (HostConnection connection : connections.values()) {
             closing.add(Threads.perConnection("close").start(connection::close));
         }
+        closing.add(Threads.perConnection("close").start(machines.localShells()::close));
         long end = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {
             for (Thread thread : closing) {

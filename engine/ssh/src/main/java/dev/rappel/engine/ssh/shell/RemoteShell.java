@@ -43,7 +43,7 @@ public final class RemoteShell {
 
     private static final String LEAVE_SESSION = ShellResource.compact(RemoteShell.class, "leave-session.sh");
 
-    private final Connection connection;
+    private volatile Connection connection;
     private final RunAs runAs;
     private final RemoteCommand exec;
     private final String nonce;
@@ -173,6 +173,11 @@ public final class RemoteShell {
 
     public Connection connection() {
         return connection;
+    }
+
+    /** Assigns an idle shell on the control machine to another name of that machine. */
+    public void lendTo(Connection borrower) {
+        connection = borrower;
     }
 
     /** Returns the shell's process if a script did not finish and may still be running. */
