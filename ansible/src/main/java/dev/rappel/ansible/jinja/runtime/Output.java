@@ -14,6 +14,9 @@ public final class Output {
     private final Evaluation evaluation;
     private final List<Item> items = new ArrayList<>();
 
+    /** The length of the items that are strings. */
+    private long length;
+
     private Output(Evaluation evaluation) {
         this.evaluation = evaluation;
     }
@@ -39,7 +42,11 @@ public final class Output {
         }
         if (value != Py.Constant.NONE && !(evaluation.reveal(value) instanceof Value.Nothing)) {
             items.add(new Item(evaluation.share(value), span));
+            length += value instanceof String text ? text.length() : 0;
             Budget.checkSize(items.size());
+            if (items.size() > 1) {
+                Budget.checkSize((double) length);
+            }
         }
     }
 

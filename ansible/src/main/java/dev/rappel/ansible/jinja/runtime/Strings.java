@@ -3,10 +3,10 @@ package dev.rappel.ansible.jinja.runtime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Python's string  methods. */
 public final class Strings {
@@ -132,7 +132,11 @@ public final class Strings {
 
     public static String join(String separator, List<Object> items) {
         Budget.checkSize((double) separator.length() * items.size());
-        return items.stream().map(Printer::str).collect(Collectors.joining(separator));
+        StringJoiner joined = new StringJoiner(separator);
+        for (Object item : items) {
+            Budget.checkSize(joined.add(Printer.str(item)).length());
+        }
+        return joined.toString();
     }
 
     static String pad(String text, long width, String fill, boolean left) {

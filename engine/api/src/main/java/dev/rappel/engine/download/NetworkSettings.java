@@ -78,7 +78,7 @@ public final class NetworkSettings {
         Optional<String> own = variable("SSL_CERT_FILE");
         if (own.isPresent()) {
             try {
-                trusted.addAll(PemReader.read(LocalPaths.of(own.get())).certificates());
+                trusted.addAll(PemReader.readBundle(LocalPaths.of(own.get())).certificates());
             } catch (Failure e) {
                 throw e.help("set SSL_CERT_FILE to a PEM file with CA certificates, or unset it");
             }
@@ -88,7 +88,7 @@ public final class NetworkSettings {
                 .filter(bundle -> Files.isReadable(bundle) && bundle.toFile().length() > 0)
                 .findFirst();
         if (system.isPresent()) {
-            trusted.addAll(PemReader.read(system.get()).certificates());
+            trusted.addAll(PemReader.readBundle(system.get()).certificates());
         }
         return trusted.isEmpty() ? Optional.empty() : Optional.of(trusting(trusted));
     }

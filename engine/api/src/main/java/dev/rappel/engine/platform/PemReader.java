@@ -3,6 +3,7 @@ package dev.rappel.engine.platform;
 import dev.rappel.engine.text.Failure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,6 +41,8 @@ public record PemReader(String name, String text) {
     /** The most that is read of a file with certificates or keys. */
     public static final long MAX_FILE_BYTES = 1 << 20;
 
+    private static final int MAX_BUNDLE_BYTES = 16 << 20;
+
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?ms)^-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
     private static final String WRONG_PASSWORD = "the password does not decrypt its private key";
@@ -51,8 +54,22 @@ public record PemReader(String name, String text) {
 
     /** Reads a file on this machine. */
     public static PemReader read(Path file) throws Failure {
-        try {
-            return new PemReader(file.toString(), Files.readAllBytes(file));
+        return read(file, (int) MAX_FILE_BYTES);
+    }
+
+    /** Reads the CAs that this machine trusts. */
+    public static PemReader readBundle(Path file) throws Failure {
+        return read(file, MAX_BUNDLE_BYTES);
+    }
+
+    private static PemReader read(Path file, int limit) throws Failure {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(limit + 1);
+            if (bytes.length > limit) {
+                throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
+                        .why("the file exceeds the limit of " + (limit >> 20) + " MiB");
+            }
+            return new PemReader(file.toString(), bytes);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
                     .why(

@@ -6,9 +6,7 @@ import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.tls.TlsSettings;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -47,14 +45,7 @@ public final class UriTls {
         FileContent content = call.contents().get(argument);
         return switch (content) {
             case null -> Optional.empty();
-            case FileContent.Local(Path file, String _, long _) -> {
-                try {
-                    yield Optional.of(new PemReader(file.toString(), Files.readAllBytes(file)));
-                } catch (IOException e) {
-                    throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                            .why(String.valueOf(e.getMessage()));
-                }
-            }
+            case FileContent.Local(Path file, String _, long _) -> Optional.of(PemReader.read(file));
             case FileContent.Inline(Value text, String _, long _) -> {
                 Value open = text instanceof Value.Secret hidden ? hidden.reveal() : text;
                 String pem = open instanceof Value.Scalar scalar ? scalar.written() : "";

@@ -147,6 +147,9 @@ final class InventoryDraft {
      */
     List<DraftHost> hosts(String written, TextPositions positions, DraftGroup group) {
         entryCount++;
+        if (limitReported) {
+            return List.of();
+        }
         HostNameAndPort split = HostNameAndPort.split(written);
         SourceSpan all = positions.at(0, written.length());
         List<String> names = switch (HostRange.expand(split.name(), MAX_HOSTS)) {

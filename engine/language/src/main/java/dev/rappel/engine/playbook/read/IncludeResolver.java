@@ -166,6 +166,9 @@ final class IncludeResolver {
             problems.add(nothing(place));
         }
         for (YamlNode item : list.items()) {
+            if (taskCount > MAX_TASKS) {
+                return;
+            }
             if (!(item instanceof YamlNode.Mapping task)) {
                 problems.add(DiagnosticPhrases.wrongKind(PlaybookErrorCode.NOT_TASKS, "a task must be a mapping", item)
                         .help("begin each task with `- name: …`"));
@@ -190,7 +193,7 @@ final class IncludeResolver {
             } else if (++taskCount <= MAX_TASKS) {
                 tasks.add(Blocks.inherit(
                         new TaskDraft(task, trail.file().directory(), trail.elements(), trail.sections())));
-            } else if (taskCount == MAX_TASKS + 1) {
+            } else {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.TOO_DEEP, "there are more than " + MAX_TASKS + " tasks", begin(task))
                         .note("a file's tasks are counted each time the file is included"));
