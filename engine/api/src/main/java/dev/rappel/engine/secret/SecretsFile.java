@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -86,8 +88,27 @@ public final class SecretsFile {
     }
 
     /** Adds the secrets that are sealed in a part of the document, and syncs them to disk. */
-    public synchronized void keep(String sealedText) throws IOException {
-        List<KnownSecrets.Kept> added = Seal.allIn(sealedText).stream()
+    public void keep(String sealedText) throws IOException {
+        keep(Seal.allIn(sealedText));
+    }
+
+    /** Like {@link #keep(String)}, without serializing a tree that may repeat long texts. */
+    public void keep(JsonNode sealedTree) throws IOException {
+        Set<Seal> seals = new LinkedHashSet<>();
+        collectSeals(sealedTree, seals);
+        keep(seals);
+    }
+
+    private static void collectSeals(JsonNode node, Set<Seal> seals) {
+        if (node.isString()) {
+            seals.addAll(Seal.allIn(node.stringValue()));
+        }
+        node.propertyNames().forEach(name -> seals.addAll(Seal.allIn(name)));
+        node.forEach(child -> collectSeals(child, seals));
+    }
+
+    private synchronized void keep(Collection<Seal> seals) throws IOException {
+        List<KnownSecrets.Kept> added = seals.stream()
                 .distinct()
                 .filter(seal -> !written.contains(seal.digest()))
                 .flatMap(seal -> secrets.kept(seal).stream())

@@ -138,11 +138,11 @@ final class FileJournal extends Journal {
 
         // A final event needs no secret, and must be written even if the disk is full.
         if (!isFinalEvent(event)) {
-            kept.keep(line.toString());
+            kept.keep(line);
         }
         sealedFields.seal(line, key);
-        // The last line is also read on its own.
-        if (!isFinalEvent(event)) {
+        // The last line is also read on its own, and a broken journal has lost a line.
+        if (!(event instanceof Event.RunEnded) && broken.isEmpty()) {
             scripts.pack(line);
         }
         byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
