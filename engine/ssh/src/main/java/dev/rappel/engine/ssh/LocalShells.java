@@ -69,7 +69,9 @@ final class LocalShells implements AutoCloseable {
     synchronized void giveBack(RemoteShell shell) {
         idle.addFirst(shell);
         if (idle.size() > maxIdle) {
-            idle.removeLast().close();
+            RemoteShell oldest = idle.removeLast();
+            oldest.close();
+            reaper.forget(oldest);
         }
     }
 

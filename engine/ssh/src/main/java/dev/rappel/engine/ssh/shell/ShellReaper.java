@@ -8,6 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Kills the running scripts of a local connection when Rappel exits, even by SIGKILL. A busy shell does not notice that
@@ -18,14 +21,24 @@ public final class ShellReaper {
 
     private final Map<RunAs, RemoteCommand> reapers = new HashMap<>();
 
+    private final Set<RemoteShell> shells = ConcurrentHashMap.newKeySet();
+
+    /** Leaves out a shell that was closed while idle, from the next registration on. Each costs a process at the exit. */
+    public void forget(RemoteShell shell) {
+        shells.remove(shell);
+    }
+
     /** Registers a shell before its first script. The shell is closed if that fails. */
     public synchronized void watch(RemoteShell shell) throws Failure, InterruptedException {
         boolean watched = false;
         try {
-            ShellProcessId id = shell.process();
-            send(
-                    reaperFor(shell),
-                    "rappel_shells=\"$rappel_shells %s,%s,%s\"\n".formatted(id.pid(), id.start(), id.boot()));
+            shells.add(shell);
+            String ids = shells.stream()
+                    .filter(other -> other.privileges().equals(shell.privileges()))
+                    .map(RemoteShell::process)
+                    .map(id -> "%s,%s,%s".formatted(id.pid(), id.start(), id.boot()))
+                    .collect(Collectors.joining(" "));
+            send(reaperFor(shell), "rappel_shells=\"" + ids + "\"\n");
             watched = true;
         } catch (IOException e) {
             throw Failure.of(
