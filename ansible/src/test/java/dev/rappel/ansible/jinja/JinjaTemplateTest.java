@@ -129,6 +129,7 @@ final class JinjaTemplateTest {
                 "{% macro m() %}{{ m() }}{% endmacro %}{{ m() }}",
                 "{{ 'a' * 99999999 }}",
                 "{{ range(999999) }}",
+                "{% for a in range(2) %}{{ 'a' * 3000000 }}{% endfor %}{{ never.reached }}",
                 "{% set a = [] | list %}{{ a.append(a) }}",
                 "{% for a in range(999) %}{% for b in range(999) %}{% endfor %}{% endfor %}")) {
             assertThat(error(text).code()).as(text).isEqualTo(JinjaErrorCode.LIMIT);

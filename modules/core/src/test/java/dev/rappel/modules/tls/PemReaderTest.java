@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.testkit.LocalHost;
+import java.nio.file.Path;
 import java.security.interfaces.ECPrivateKey;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +22,13 @@ final class PemReaderTest {
         ScriptResult result = new LocalHost().run(ScriptFactory.reading(script, parameters));
         assertThat(result.ok()).as(result.err()).isTrue();
         return result.out();
+    }
+
+    @Test
+    void an_endless_file_is_refused_at_the_limit() {
+        assertThatThrownBy(() -> PemReader.read(Path.of("/dev/zero")))
+                .isInstanceOfSatisfying(
+                        Failure.class, failure -> assertThat(failure.why()).contains("1 MiB"));
     }
 
     @ParameterizedTest
