@@ -40,6 +40,7 @@ final class LimitsManualTest {
             "modules.net.HttpExchange.MAX_BODY_BYTES",
             "modules.download.DownloadCache.MAX_FILE_BYTES",
             "engine.platform.PemReader.MAX_FILE_BYTES",
+            "engine.platform.PemReader.MAX_BUNDLE_BYTES",
             "engine.plan.saved.PlanFile.MAX_BYTES",
             "cli.session.ConnectingCommandOptions.MAX_FORKS",
             "engine.fleet.Shard.MAX_COUNT");
