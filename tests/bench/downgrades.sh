@@ -1,11 +1,10 @@
-#!/bin/bash
-# shellcheck shell=bash
+#!/bin/sh
 # Downgrades three idle members from 3.7.5 to 3.6.18 in three ways, in turn: with the bundled playbook, and with the Ansible
 # playbook of the manual, by Rappel and by ansible-core with pipelining. Prints the median time of each. Needs ansible-playbook.
 #
 #   tests/bench/downgrades.sh       RUNS=3 by default
-set -euo pipefail
-top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+set -eu
+top=$(cd "$(dirname "$0")/../.." && pwd)
 rappel=${RAPPEL:-$top/rappel}
 runs=${RUNS:-3}
 cache=${RAPPEL_CACHE:-$HOME/.cache/rappel}
@@ -27,25 +26,26 @@ new_cluster() {
 
 # Appends the milliseconds that a command takes to the file named first.
 measure() {
-    local start
+    file=$1
+    shift
     sync
     start=$(date +%s%3N)
-    quietly "${@:2}"
-    echo $(($(date +%s%3N) - start)) >>"$1"
+    quietly "$@"
+    echo $(($(date +%s%3N) - start)) >>"$file"
 }
 
 median() { sort -n "$1" | sed -n "$(((runs + 1) / 2))p"; }
 
 for _ in $(seq "$runs"); do
     new_cluster
-    archive=("$cache"/releases/v3.6.18/*.tar.gz)
-    manual=(manual.yml -i "$inventory" -e target=3.6 -e "etcd_archive=${archive[0]}")
+    set -- "$cache"/releases/v3.6.18/*.tar.gz
+    set -- manual.yml -i "$inventory" -e target=3.6 -e "etcd_archive=$1"
     measure bundled "$rappel" run --yes etcd-downgrade-3.7-to-3.6 -i "$inventory"
     new_cluster
-    measure manual "$rappel" run --yes --ansible "${manual[@]}"
+    measure manual "$rappel" run --yes --ansible "$@"
     new_cluster
     quietly "$rappel" exec --yes -i "$inventory" -b -m apt -a 'name=python3 update_cache=true' etcd
-    measure ansible ansible-playbook "${manual[@]}"
+    measure ansible ansible-playbook "$@"
 done
 awk -v bundled="$(median bundled)" -v manual="$(median manual)" -v ansible="$(median ansible)" -v runs="$runs" 'BEGIN {
     printf "median of %d: ansible-core %.1f s\n", runs, ansible / 1000
