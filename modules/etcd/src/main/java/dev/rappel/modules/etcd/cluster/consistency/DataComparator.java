@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * Compares the data of the members that serve reads: by their revisions, which costs a few status calls, or also in
  * the {@link ComparisonWay}s that suit the purpose.
  *
- * @param host the host that the task runs on
+ * @param etcd the member of the host that the task runs on
  */
 public record DataComparator(Etcd etcd) {
     /** Enough for {@link RevisionReadings#CONFIRMATIONS} under load, where a follower applies a few readings late. */

@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The state of a cluster, checked for a {@link ClusterSplit}. {@link ClusterQuery#at} refuses a split among the members
+ * The state of a cluster, checked for a {@link ClusterSplit}. {@link Etcd#survey()} refuses a split among the members
  * that answer; this check also finds a restored member that is stopped, does not answer, or is on an unreachable host.
  */
 public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
@@ -45,7 +45,7 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
         return new SplitCheck(cluster, find(etcd, cluster));
     }
 
-    /** Like {@link ClusterQuery#at}, but refuses every split that this check finds. */
+    /** Like {@link Etcd#survey()}, but refuses every split that this check finds. */
     public static ClusterState requireUnsplit(Etcd etcd) throws Failure, InterruptedException {
         SplitCheck check = of(etcd, () -> etcd.survey());
         if (check.split.isPresent()) {

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * HealthInterval}), for example after a restart, and rejects a promotion until the learner has
  * caught up. Each change is therefore retried until the member list reflects it.
  *
- * @param host the host that the task runs on
+ * @param etcd the member of the host that the task runs on
  */
 record MembershipChange(Etcd etcd) {
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(30);
