@@ -11,7 +11,7 @@ cache=${RAPPEL_CACHE:-$HOME/.cache/rappel}
 inventory=$cache/lab/downgrades/inventory.yml
 command -v ansible-playbook >/dev/null || { echo 'install ansible-core first' >&2; exit 64; }
 here=$(mktemp -d)
-export RAPPEL_STATE=$here/state ANSIBLE_PIPELINING=True
+export RAPPEL_STATE="$here/state" ANSIBLE_PIPELINING=True
 trap '"$rappel" lab down --name downgrades >/dev/null 2>&1 || :; rm -rf "$here"' EXIT
 cd "$here"
 awk '/^```/ { fences++; next } fences == 1' "$top/docs/guides/ansible-downgrade.md" >manual.yml
