@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many edits of one file do not multiply its size in a plan or a journal. */
+@Tag("full")
 final class EditGrowthTest {
     private static final String PASSWORD = "correct-horse-battery";
 
