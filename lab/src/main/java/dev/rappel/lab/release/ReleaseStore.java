@@ -170,7 +170,7 @@ public final class ReleaseStore {
         try {
             String sha256 = verifyChecksum(
                     found.archive(), found.sha256(), found.origin().toString());
-            if (!unpacked.isIntact(sha256)) {
+            if (!unpacked.isIntact(sha256, id)) {
                 unpacked.unpack(found.archive(), sha256, id, work.fresh());
             }
             Path versionDir = Files.createDirectories(directory.resolve(id.versionDirectory()));
@@ -188,11 +188,11 @@ public final class ReleaseStore {
     private Release ready(ReleaseId id, Path archive, ProgressListener progress) throws Failure, InterruptedException {
         try {
             String sha256 = verifyChecksum(archive, DirectoryReleaseSource.expectedChecksum(archive), "in the store");
-            if (!unpacked.isIntact(sha256)) {
+            if (!unpacked.isIntact(sha256, id)) {
                 try (ProgressListener.Step step = progress.start("unpacking " + id);
                         InterprocessLock _ = lock(id, step);
                         WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
-                    if (!unpacked.isIntact(sha256)) {
+                    if (!unpacked.isIntact(sha256, id)) {
                         unpacked.unpack(archive, sha256, id, work.fresh());
                     }
                     step.done();

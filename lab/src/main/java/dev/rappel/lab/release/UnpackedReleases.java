@@ -15,15 +15,14 @@ import java.util.stream.Stream;
  * archive is extracted only once and is never confused with another of the same version.
  */
 record UnpackedReleases(Path root) {
-    /** The name of the file that lists the checksums of the extracted files. This file is written last. */
+    /** The name of the file that lists the checksums of the extracted binaries. This file is written last. */
     private static final String CONTENT = "CONTENT";
 
     /** Whether the extracted copy exists and is unmodified. */
-    boolean isIntact(String sha256) throws IOException {
-        Path directory = root.resolve(sha256);
-        ChecksumFile content = ChecksumFile.read(directory.resolve(CONTENT));
+    boolean isIntact(String sha256, ReleaseId id) throws IOException {
+        ChecksumFile content = ChecksumFile.read(root.resolve(sha256).resolve(CONTENT));
         for (Map.Entry<String, String> file : content.byName().entrySet()) {
-            Path path = directory.resolve(file.getKey());
+            Path path = binaries(sha256, id).resolve(file.getKey());
             if (!Files.isRegularFile(path) || !Sha256.of(path).equals(file.getValue())) {
                 return false;
             }
@@ -37,7 +36,7 @@ record UnpackedReleases(Path root) {
         try {
             Files.createDirectories(fresh);
             new ArchiveUnpacker(ArchiveUnpacker.Limits.defaults()).unpack(archive, id, fresh);
-            content(fresh).write(fresh.resolve(CONTENT));
+            content(fresh.resolve(id.topDirectory())).write(fresh.resolve(CONTENT));
             Files.createDirectories(root);
             Path directory = root.resolve(sha256);
             if (Files.exists(directory)) {
@@ -56,11 +55,11 @@ record UnpackedReleases(Path root) {
         return root.resolve(sha256).resolve(id.topDirectory());
     }
 
-    private static ChecksumFile content(Path root) throws IOException {
+    private static ChecksumFile content(Path binaries) throws IOException {
         ChecksumFile digests = new ChecksumFile(Map.of());
-        try (Stream<Path> files = Files.walk(root)) {
+        try (Stream<Path> files = Files.list(binaries)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String name = root.relativize(file).toString();
+                String name = file.getFileName().toString();
                 // Only executables matter, so skip documentation and names with spaces.
                 if (Files.isExecutable(file) && !name.contains(" ")) {
                     digests = digests.with(name, Sha256.of(file));

@@ -113,6 +113,16 @@ final class ReleaseStoreTest {
     }
 
     @Test
+    void intact_programs_stay_for_the_labs_that_are_copying_them() throws Exception {
+        put("v3.7.9", TestArchive.sound().bytes());
+        Path marker = Files.createFile(store.get().etcd().resolveSibling("marker"));
+
+        store.get();
+
+        assertThat(marker).exists();
+    }
+
+    @Test
     void another_archive_of_the_same_version_is_not_taken_for_the_first() throws Exception {
         put("v3.7.9", TestArchive.sound().bytes());
         store.get();
