@@ -40,6 +40,11 @@ public final class Countdown {
         return clock.get().minus(start);
     }
 
+    /** Shortens a pause to the time left. That is rounded up, or the last pause would end just before the limit. */
+    public Duration cap(Duration pause) {
+        return Duration.ofMillis(Math.clamp(remaining().toMillis() + 1, 0, pause.toMillis()));
+    }
+
     public boolean isOver() {
         return elapsed().compareTo(limit) >= 0;
     }

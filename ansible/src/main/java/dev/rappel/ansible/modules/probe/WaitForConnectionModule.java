@@ -43,10 +43,7 @@ public final class WaitForConnectionModule implements WaitingModule<WaitForConne
         Optional<String> error = attempt(host, args);
         while (error.isPresent() && !time.isOver()) {
             host.reportProgress("waiting for the connection " + time + ": " + error.get());
-            host.pause(Duration.ofMillis(Math.clamp(
-                    time.remaining().toMillis() + 1,
-                    0,
-                    WaitingModule.interval(args.sleep()).toMillis())));
+            host.pause(time.cap(WaitingModule.interval(args.sleep())));
             error = attempt(host, args);
         }
         ResultBuilder result =

@@ -40,8 +40,7 @@ public record ConditionWait(String goal, Duration delay, Duration timeout, Durat
                 reportedSecond = time.elapsed().toSeconds();
                 host.reportProgress("waiting until %s %s: %s".formatted(goal, time, last.seen()));
             }
-            // Rounded up, or the last pause would end just before the timeout.
-            host.pause(Duration.ofMillis(Math.clamp(time.remaining().toMillis() + 1, 0, interval.toMillis())));
+            host.pause(time.cap(interval));
         }
         return new Outcome(last, time.elapsed());
     }
