@@ -110,8 +110,7 @@ public record HostPath(String text) {
         String own = name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
                 ? Sha256.of(name.getBytes(StandardCharsets.UTF_8)).substring(0, 32)
                 : name;
-        HostPath directory = parent();
-        return new HostPath((directory.isRoot() ? "" : directory.text) + "/." + own + ".rappel-new~");
+        return parent().in("." + own + ".rappel-new~");
     }
 
     /**
