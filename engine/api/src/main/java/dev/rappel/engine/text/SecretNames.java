@@ -73,7 +73,7 @@ public final class SecretNames {
         return matches(mapping) && !matches(key) ? mapping + "." + key : key;
     }
 
-    /** Whether a text may contain the name of a secret. */
+    /** Whether a text may contain the name of a secret. It must hold for every word of {@link #SECRET_WORD}. */
     static boolean mayOccurIn(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         // A loop, as this runs for every value that a template reads.
