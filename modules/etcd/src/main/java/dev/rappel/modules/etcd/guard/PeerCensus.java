@@ -125,8 +125,7 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
         return of(
                 others.stream().map(HostAccess::name).toList(),
                 Parallel.all(
-                        others,
-                        other -> unit(other, etcd.connections().of(other).unit())));
+                        others, other -> unit(other, etcd.on(other).access().unit())));
     }
 
     private static PeerCensus ofVoters(HostAccess host, List<ListedMember> peers) throws Failure, InterruptedException {

@@ -188,7 +188,7 @@ public final class ClusterQuery {
         HostAccess host = etcd.host();
         Parallel.Piece<MemberReport> query = () -> queryMember(
                 host.name(),
-                () -> etcd.client(),
+                etcd::client,
                 rpc -> host.share(Question.of(STATUS, etcd), Duration.ZERO, rpc::status),
                 rpc -> host.share(Question.of(VERSION, etcd), Duration.ZERO, rpc::clusterVersion));
 

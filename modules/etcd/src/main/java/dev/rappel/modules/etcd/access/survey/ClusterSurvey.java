@@ -79,9 +79,7 @@ public final class ClusterSurvey {
         long own = state.answered().getFirst().status().cluster();
         Predicate<MemberStatus> foreign = status -> status.cluster() != own;
         List<MemberReport> reports = new ArrayList<>(state.reports());
-        Parallel.all(
-                        missing(state),
-                        member -> remote(via, etcd.connections().of(via), state, member, foreign, Wait.BRIEF))
+        Parallel.all(missing(state), member -> remote(via, etcd.on(via).access(), state, member, foreign, Wait.BRIEF))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.controls());
     }
@@ -99,7 +97,7 @@ public final class ClusterSurvey {
                 .flatMap(listed -> state.clientUrlsFrom(via.name(), listed).stream())
                 .findFirst();
         return MemberConnector.remote(
-                via, etcd.connections().of(via), url.isPresent() ? url.get() : clientUrl(state, member));
+                via, etcd.on(via).access(), url.isPresent() ? url.get() : clientUrl(state, member));
     }
 
     /** Returns a URL at which other hosts reach a member. */

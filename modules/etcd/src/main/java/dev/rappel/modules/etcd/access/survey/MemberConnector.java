@@ -33,7 +33,7 @@ public final class MemberConnector {
      * Returns a client for the member on this host. The connection is cached, because opening one
      * costs more than most requests, and is replaced when the member restarts.
      */
-    public static EtcdClient open(Etcd etcd) throws Failure, InterruptedException {
+    static EtcdClient open(Etcd etcd) throws Failure, InterruptedException {
         HostAccess host = etcd.host();
         MemberAccess access = etcd.access();
 

@@ -19,7 +19,6 @@ import dev.rappel.modules.etcd.access.survey.ClusterState;
 import dev.rappel.modules.etcd.access.survey.Etcd;
 import dev.rappel.modules.etcd.access.survey.Etcd.Scope;
 import dev.rappel.modules.etcd.access.survey.Etcd.Wait;
-import dev.rappel.modules.etcd.access.survey.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.impact.ComparisonPurpose;
 import dev.rappel.modules.etcd.member.discovery.HostProblem;
 import dev.rappel.modules.etcd.member.start.ChangeHazards;
@@ -68,9 +67,10 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
         if (call.done().isPresent()) {
             return new ObservationMethod.Known<>(new State.Finished());
         }
-        MemberAccessByHost connections = MemberAccessByHost.of(call);
-        return new ObservationMethod.Direct<>(host -> new State.Unhashed(new DataComparator(new Etcd(host, connections))
-                .revisions(new Etcd(host, connections).survey(Scope.BEYOND_PLAY, Wait.FULL))));
+        return new ObservationMethod.Direct<>(host -> {
+            Etcd etcd = Etcd.of(host, call);
+            return new State.Unhashed(new DataComparator(etcd).revisions(etcd.survey(Scope.BEYOND_PLAY, Wait.FULL)));
+        });
     }
 
     @Override

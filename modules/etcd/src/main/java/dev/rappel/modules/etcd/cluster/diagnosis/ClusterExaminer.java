@@ -164,7 +164,7 @@ public record ClusterExaminer(
     private List<ClusterProblem> expiredPeerFiles(HostAccess voter) throws InterruptedException {
         try {
             return examinerOf(voter)
-                    .expired(discovery.on(voter, etcd.connections().of(voter).unit()))
+                    .expired(discovery.on(voter, etcd.on(voter).access().unit()))
                     .stream()
                     .filter(HostEvidence.ExpiredFile::forPeers)
                     .map(file -> new ClusterProblem(

@@ -28,7 +28,7 @@ public final class KnownMembers {
         }
         return agreed(Parallel.all(
                 etcd.host().partitionHosts(),
-                each -> onHost(each, etcd.connections().of(each).unit())));
+                each -> onHost(each, etcd.on(each).access().unit())));
     }
 
     /** @param lists one for each host; empty where none could be read */

@@ -41,13 +41,11 @@ record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
                                 .filter(member -> member.status().leader() == 0)
                                 .isPresent())
                 .toList();
-        List<Finding> findings =
-                Parallel.all(
-                                suspects,
-                                each -> probe(each, etcd.connections().of(each).unit()))
-                        .stream()
-                        .flatMap(Optional::stream)
-                        .toList();
+        List<Finding> findings = Parallel.all(
+                        suspects, each -> probe(each, etcd.on(each).access().unit()))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
         // A peer that is down is reported as such.
         List<ClusterProblem> causes = findings.stream()
                 .flatMap(peer -> findings.stream()

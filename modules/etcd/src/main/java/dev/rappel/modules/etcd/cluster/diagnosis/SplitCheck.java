@@ -47,7 +47,7 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
 
     /** Like {@link Etcd#survey()}, but refuses every split that this check finds. */
     public static ClusterState requireUnsplit(Etcd etcd) throws Failure, InterruptedException {
-        SplitCheck check = of(etcd, () -> etcd.survey());
+        SplitCheck check = of(etcd, etcd::survey);
         if (check.split.isPresent()) {
             throw check.split.get().failure();
         }
@@ -72,7 +72,7 @@ public record SplitCheck(ClusterState cluster, Optional<ClusterSplit> split) {
                         .toList(),
                 each -> {
                     RestoreHistory history =
-                            configuredHistory(each, etcd.connections().of(each).unit());
+                            configuredHistory(each, etcd.on(each).access().unit());
                     histories.put(each.name(), history);
                     return history;
                 });

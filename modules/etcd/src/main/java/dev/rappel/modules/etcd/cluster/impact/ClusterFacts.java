@@ -127,8 +127,7 @@ public record ClusterFacts(
                                 .isPresent(),
                         own.isPresent()
                                 ? RestartFacts.read(
-                                        own.get(),
-                                        etcd.connections().of(own.get()).unit())
+                                        own.get(), etcd.on(own.get()).access().unit())
                                 : RestartFacts.UNKNOWN),
                 streams,
                 metrics.whole("etcd_debugging_mvcc_watcher_total").orElse(0),

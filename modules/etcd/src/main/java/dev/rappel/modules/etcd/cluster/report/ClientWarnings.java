@@ -38,7 +38,7 @@ final class ClientWarnings {
             for (HostAccess each : hosts) {
                 if (cluster.on(each.name()).isPresent()
                         && discovery
-                                .on(each, etcd.connections().of(each).unit())
+                                .on(each, etcd.on(each).access().unit())
                                 .newer()
                                 .isEmpty()) {
                     unchanged.add(each);

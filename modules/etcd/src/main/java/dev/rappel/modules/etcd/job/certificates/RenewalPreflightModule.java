@@ -105,7 +105,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
         // The refusal of a container comes first, so that nobody prepares certificates in vain.
         List<MemberTlsFiles> files = Parallel.all(
                 host.partitionHosts(),
-                h -> MemberTlsFiles.on(h, discovery, etcd.connections().of(h).unit()));
+                h -> MemberTlsFiles.on(h, discovery, etcd.on(h).access().unit()));
         if (!Files.isDirectory(directory)) {
             throw Failure.of(Failure.Kind.INVALID, "no such directory: " + directory.toAbsolutePath())
                     .help("specify the directory with the new certificates: -e etcd_certificates=…");
@@ -123,7 +123,7 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
             OwnAccessCheck.problem(
                             members.get(i),
                             renewal.step(),
-                            etcd.connections().of(host.partitionHosts().get(i)))
+                            etcd.on(host.partitionHosts().get(i)).access())
                     .ifPresent(problems::add);
         }
         if (problems.isEmpty()) {

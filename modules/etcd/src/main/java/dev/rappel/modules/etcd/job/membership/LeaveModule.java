@@ -290,7 +290,7 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     public GuardVerdict guard(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         Etcd etcd = Etcd.of(host, call);
-        GuardVerdict verdict = RestartGuard.forInterruption().evaluate(host, () -> etcd.survey());
+        GuardVerdict verdict = RestartGuard.forInterruption().evaluate(host, etcd::survey);
         return verdict instanceof GuardVerdict.Denied denied && act.steps().isEmpty()
                 ? ofTwo(denied, etcd.survey(), host.name())
                 : verdict;

@@ -63,7 +63,7 @@ record PreflightContext(
         List<HostAccess> all = etcd.host().partitionHosts();
         List<HostReport> hosts;
         ClusterState cluster;
-        try (Parallel.Pending<ClusterState> members = Parallel.start(() -> etcd.survey())) {
+        try (Parallel.Pending<ClusterState> members = Parallel.start(etcd::survey)) {
             hosts = Parallel.all(
                     all,
                     h -> inspect(

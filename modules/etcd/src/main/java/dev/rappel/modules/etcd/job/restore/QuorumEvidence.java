@@ -25,12 +25,12 @@ public record QuorumEvidence(List<ClusterProblem> doubts, boolean hasExcludedMem
     public static QuorumEvidence of(Etcd etcd, MemberDiscovery discovery, Map<String, String> excludedHosts)
             throws Failure, InterruptedException {
         List<HostAccess> hosts = etcd.host().partitionHosts();
-        List<QuorumProbe> probes = Parallel.all(
-                hosts, each -> QuorumProbe.at(each, etcd.connections().of(each), QuorumProbe.FULL_TIMEOUT));
+        List<QuorumProbe> probes =
+                Parallel.all(hosts, each -> QuorumProbe.at(each, etcd.on(each).access(), QuorumProbe.FULL_TIMEOUT));
         List<MemberToRestore> members = Parallel.all(
                 hosts,
                 each -> MemberToRestore.on(
-                        each, discovery, etcd.connections().of(each).unit(), Optional.empty()));
+                        each, discovery, etcd.on(each).access().unit(), Optional.empty()));
         String initialCluster = members.stream().map(MemberToRestore::inCluster).collect(Collectors.joining(","));
         Predicate<ListedMember> included = listed -> ExcludedMember.isIncluded(listed, members, initialCluster);
         List<ExcludedMemberProbe> excluded = ExcludedMemberProbe.all(

@@ -74,7 +74,7 @@ public record ChangeSnapshot(
         };
         Map<String, SnapshotArguments> byHost = members.stream()
                 .collect(Collectors.toMap(
-                        HostAccess::name, member -> arguments(etcd.connections().of(member))));
+                        HostAccess::name, member -> arguments(etcd.on(member).access())));
         ModuleCall<SnapshotArguments> call = new ModuleCall<>(
                 arguments(etcd.access()),
                 Map.of(),

@@ -34,7 +34,7 @@ record SnapshotHost(String name, String unit, MachineIdentity machine) {
                 .filter(member -> cluster.on(member.name()).isPresent())
                 .toList();
         List<SnapshotHost> hosts =
-                Parallel.all(members, member -> query(member, etcd.connections().of(member), source)).stream()
+                Parallel.all(members, member -> query(member, etcd.on(member).access(), source)).stream()
                         .flatMap(Optional::stream)
                         .toList();
         if (!haveOneRemoteEndpoint(members, etcd.connections())) {

@@ -66,7 +66,7 @@ record MemberUrls(HostAccess host, Member member, Optional<ListedMember> entry) 
     static List<MemberUrls> ofPlay(Etcd etcd, ClusterState cluster, MemberDiscovery discovery, LimitedJob job)
             throws Failure, InterruptedException {
         List<MemberUrls> members = Parallel.all(etcd.host().partitionHosts(), each -> {
-            Member member = discovery.on(each, etcd.connections().of(each).unit());
+            Member member = discovery.on(each, etcd.on(each).access().unit());
             job.requireSupported(member);
             Optional<HostProblem> problem = member.supervisor().refusal(member);
             if (problem.isPresent()) {
